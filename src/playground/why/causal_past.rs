@@ -1,5 +1,5 @@
 //! The causal past of a step: the steps that could have influenced it. See Lamport, "Time, Clocks, and the Ordering
-//! of Steps in a Distributed System".
+//! of Events in a Distributed System".
 //!
 //! A step follows from earlier steps of the same process, and the arrival of a message follows from its sending. Two
 //! more causes count here. If a message was lost, whatever kept it from arriving is a cause. If an election timer
@@ -16,7 +16,7 @@ use crate::types::{MessageId, Process, Time};
 
 /// The maximum length of a chain. A longer one is hard to follow.
 pub const LINKS: usize = 6;
-/// The maximum number of step texts in a sentence.
+/// The maximum number of event texts in a sentence.
 const MAX_TEXTS: usize = 2;
 /// The maximum size of a causal past that is returned as a whole.
 const MAX_ALL: usize = 400;
@@ -69,7 +69,9 @@ enum CauseFilter {
 }
 
 impl Record {
-    /// The causal past of the steps that matter to a subject. The first of them are listed, without repetitions.
+    /// The causal past of the steps that matter to a subject, which `of` lists with the most important first. As many
+    /// of them as fit form the chain, and their causes are only counted and highlighted. `name` names a process in a
+    /// sentence.
     pub(super) fn causal_past(&self, of: &[StepIndex], name: &dyn Fn(Process) -> String) -> CausalPast {
         let mut chain: Vec<StepIndex> = Vec::new();
         for step in of {
@@ -88,7 +90,8 @@ impl Record {
         }
     }
 
-    /// Some steps, the latest first, and then what set each of them off: the sending of a message, or a fault.
+    /// These steps, the latest first, followed by what set each of them off: the sending of a message, or a fault. A
+    /// trigger whose events are mere details is left out.
     pub(super) fn with_triggers(&self, steps: &[StepIndex]) -> Vec<StepIndex> {
         let mut all = steps.to_vec();
         all.sort_unstable();
@@ -102,8 +105,8 @@ impl Record {
     fn follow_causes(&self, from: &[StepIndex], filter: CauseFilter) -> Vec<StepIndex> {
         let mut is_found = vec![false; self.steps.len()];
         let mut count = 0;
-        let mut open = from.to_vec();
-        while let Some(index) = open.pop() {
+        let mut to_visit = from.to_vec();
+        while let Some(index) = to_visit.pop() {
             if is_found[index] {
                 continue;
             }
@@ -112,14 +115,14 @@ impl Record {
             if filter == CauseFilter::All && count > MAX_ALL {
                 return Vec::new();
             }
-            open.extend(self.triggers(index));
+            to_visit.extend(self.triggers(index));
             // A crash or a pause comes from outside, so the node's own past does not explain it.
             if self.steps[index].stops_a_node && filter == CauseFilter::Relevant {
                 continue;
             }
             for &process in &self.steps[index].participants {
-                let counts = |earlier: &StepRecord| filter == CauseFilter::All || earlier.changed.contains(&process);
-                open.extend(self.last_step_of(process, index, counts));
+                let is_cause = |earlier: &StepRecord| filter == CauseFilter::All || earlier.changed.contains(&process);
+                to_visit.extend(self.last_step_of(process, index, is_cause));
             }
         }
         (0..is_found.len()).filter(|index| is_found[*index]).collect()
@@ -168,20 +171,19 @@ impl Record {
         }
     }
 
-    /// If an election timer fired, the step that silenced the node that was heard last.
+    /// If a node's election timer fired in the step `index`, the fault that silenced the process it had heard last: a
+    /// crash or pause of that process, or a fault of the link from it.
     fn cause_of_timeout(&self, index: StepIndex) -> Option<StepIndex> {
-        let node: Process = self.steps[index].timer_fired?.into();
-        // Only an election timer has this effect.
-        if !self.steps[index].changes_election_of(node) {
+        if !self.steps[index].is_election_timeout() {
             return None;
         }
-        let heard = self.last_step_of(node, index, |step| step.arrived.iter().any(|id| id.to == node))?;
-        let from = self.steps[heard].arrived.iter().find(|id| id.to == node)?.from;
-        let silences = |step: &StepRecord| {
-            step.link_faults.iter().any(|link| link.from == from && link.to == node) || step.stopped(from)
+        let node: Process = self.steps[index].timer_fired?.into();
+        let last_heard = self.last_step_of(node, index, |step| step.arrived.iter().any(|id| id.to == node))?;
+        let sender = self.steps[last_heard].arrived.iter().find(|id| id.to == node)?.from;
+        let silences_sender = |step: &StepRecord| {
+            step.link_faults.iter().any(|link| link.from == sender && link.to == node) || step.stopped(sender)
         };
-        let since = heard + 1;
-        self.steps[since..index].iter().position(silences).map(|found| since + found)
+        (last_heard + 1..index).find(|later| silences_sender(&self.steps[*later]))
     }
 
     /// A recorded step as an answer lists it.
@@ -221,7 +223,8 @@ impl StepRecord {
         self.rules.iter().filter(move |rule| Some(rule.weight) == weight).take(MAX_TEXTS)
     }
 
-    /// The most important events that the event list has for this step, without those of others than `of`.
+    /// The events of this step that have the highest weight. Given a process `of`, those at other processes are left
+    /// out.
     pub(super) fn main_events(&self, of: Option<Process>) -> impl Iterator<Item = &LoggedEvent> {
         let own = self.events.iter().filter(move |event| of.zip(event.line.who).is_none_or(|(of, who)| of == who));
         let weight = own.clone().map(|event| event.line.event.weight).max();

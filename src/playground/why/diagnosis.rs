@@ -1,8 +1,7 @@
 //! The result of diagnosing a question: the facts about it, and the account of its subject.
 //!
-//! Throughout this module tree, a function named `note_*` adds facts, and one named `explain_*` adds to an account. Both
-//! do nothing if their finding does not apply. A finding is shown only once, so they need not know what was added
-//! before.
+//! The account is the main part of an answer, which says what has happened and how it came about. The facts become the
+//! details. Both ignore a finding that they have already, so a caller need not know what was added before.
 
 use super::finding::Finding;
 use super::request_log::Stamp;
@@ -11,7 +10,7 @@ use super::step_record::StepIndex;
 use super::subject::Situation;
 use crate::protocol::{Claims, Point};
 
-/// An account that has only facts to tell begins with at most so many of them.
+/// An account that has nothing but facts begins with at most so many of them.
 const MAX_LEADING_FACTS: usize = 5;
 
 pub(crate) struct Diagnosis {
@@ -20,7 +19,7 @@ pub(crate) struct Diagnosis {
 }
 
 /// What is true at the moment of the question, in the order in which one fact follows from another. Those that the
-/// account does not tell become the details of the answer.
+/// account does not include become the details of the answer.
 #[derive(Default)]
 pub(crate) struct Facts {
     pub list: Vec<Finding>,
@@ -38,7 +37,7 @@ macro_rules! first_fact {
 pub(super) use first_fact;
 
 impl Facts {
-    /// Takes a finding, or an `Option` of one.
+    /// Adds a fact unless it is known already. Takes a finding, or an `Option` of one.
     pub(super) fn add(&mut self, fact: impl Into<Option<Finding>>) {
         if let Some(fact) = fact.into()
             && !self.list.iter().any(|known| known.is_same_fact(&fact))
@@ -66,6 +65,11 @@ impl Facts {
     /// See [`first_fact!`].
     pub(super) fn first_matching(&self, patterns: &[fn(&Finding) -> bool]) -> Option<Finding> {
         patterns.iter().find_map(|matches| self.list.iter().find(|fact| matches(fact))).cloned()
+    }
+
+    /// What the protocol has stated about this point, if anything.
+    pub(super) fn statement(&self, point: Point) -> Option<Finding> {
+        self.first_statement(&[point])
     }
 
     /// What the protocol has stated about the first of these points that it makes.
@@ -119,6 +123,7 @@ pub(crate) struct Account {
 }
 
 impl Account {
+    /// An account that only states its subject so far, in the `headline`.
     pub(super) fn new(situation: Situation, began: Stamp, headline: Finding) -> Account {
         Account {
             situation,
@@ -133,7 +138,8 @@ impl Account {
         }
     }
 
-    /// For a subject that began with a step, which it cites. `None` stands for one that is older than the record.
+    /// An account whose subject began with a step, which it cites. `None` stands for a step that is older than the
+    /// record.
     pub(super) fn since_step(
         run: &Run<'_>,
         step: Option<StepIndex>,
@@ -143,7 +149,8 @@ impl Account {
         Account { steps: step.into_iter().collect(), ..Account::new(situation, run.record.stamp(step), headline) }
     }
 
-    /// For a subject of this kind that needs no more than the first facts, of which there must be at least one.
+    /// An account that only repeats the first facts, of which there must be at least one. Its subject has this `kind`,
+    /// and begins with the latest step that the facts cite.
     pub(super) fn from_facts(run: &Run<'_>, kind: &'static str, facts: &Facts) -> Account {
         let began = run.record.stamp(facts.steps.iter().copied().max());
         let mut account = Account::new(Situation::Ordinary(kind), began, facts.list[0].clone());
@@ -152,10 +159,11 @@ impl Account {
         account
     }
 
-    /// Adds to the mechanism. Takes a finding, or an `Option` of one, such as a rule that the protocol may lack.
+    /// Adds to the mechanism, unless the finding repeats an earlier one. Takes a finding, or an `Option` of one, such
+    /// as a rule that the protocol may lack.
     pub(super) fn add(&mut self, finding: impl Into<Option<Finding>>) {
         if let Some(finding) = finding.into()
-            && !self.opening.iter().chain(&self.mechanism).any(|told| finding.repeats(told))
+            && !self.opening.iter().chain(&self.mechanism).any(|earlier| finding.repeats(earlier))
         {
             self.mechanism.push(finding);
         }
@@ -173,6 +181,7 @@ impl Account {
         }
     }
 
+    /// Proposes steps for the chain of events that is listed below the answer.
     pub(super) fn cite(&mut self, steps: impl IntoIterator<Item = StepIndex>) {
         self.steps.extend(steps);
     }

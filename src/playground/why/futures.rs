@@ -7,7 +7,7 @@
 use super::schedule::Schedule;
 use super::source::ExplainSource;
 use crate::playground::view::{NodeCard, View};
-use crate::protocol::view::{RoleMark, Slot};
+use crate::protocol::view::Slot;
 use crate::sim::{Links, Step};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
 
@@ -69,7 +69,7 @@ pub(super) struct Search<'a> {
 impl Search<'_> {
     /// Tries every node as the leader, with every opening that suits the fate, and returns the first success.
     pub(super) fn find(&self, fate: EntryFate) -> Option<PossibleFuture> {
-        // The most telling schedules come first: a leader that needs no election, then a node with a rival entry.
+        // The most instructive schedules come first: a leader that needs no election, then a node with a rival entry.
         let mut cards: Vec<&NodeCard> = self.view.nodes.iter().collect();
         cards.sort_by_key(|card| {
             let needs_election = !card.is_leader();
@@ -143,7 +143,7 @@ impl Search<'_> {
     }
 }
 
-/// One try of a search: this node is to lead, after this opening.
+/// One way to search: this node is to lead, after this opening.
 struct Strategy<'a> {
     search: &'a Search<'a>,
     /// The chosen node.
@@ -177,7 +177,7 @@ impl Strategy<'_> {
             // Without epochs, a node may take its own entry back when it restarts, as a coordinator does.
             EntryFate::Overwritten if !has_epochs && self.opening == Opening::Unaware => false,
             // It must lead without the entry, but a crash only removes what is not on disk yet.
-            EntryFate::Overwritten => has_entry && card.unflushed == 0,
+            EntryFate::Overwritten => has_entry && !card.is_writing(),
             // A Raft leader commits only entries of its own log. A Multi-Paxos leader, whose view lists no quorums,
             // can learn the entry from the acceptors.
             EntryFate::Committed => !has_entry && !card.node.quorums.is_empty(),
@@ -196,7 +196,7 @@ impl Strategy<'_> {
         let start = self.search.view;
         for card in start.nodes.iter().filter(|card| card.up) {
             let may_forget_entry =
-                self.fate == EntryFate::Overwritten && self.holders.contains(card.id) && card.unflushed > 0;
+                self.fate == EntryFate::Overwritten && self.holders.contains(card.id) && card.is_writing();
             let is_rival_leader = card.id != self.node && card.is_leader();
             let must_start_unaware = card.id == self.node && self.opening == Opening::Unaware;
             if may_forget_entry || is_rival_leader || must_start_unaware {
@@ -211,7 +211,7 @@ impl Strategy<'_> {
 
         let keeps_messages = self.opening == Opening::Stale;
         // The votes that are in flight may elect a candidate before the first round.
-        if keeps_messages && self.at_start(self.node).node.mark == RoleMark::Seeking {
+        if keeps_messages && self.at_start(self.node).is_candidate() {
             schedule.start_counting_votes();
         }
         schedule.settle(&|message| {
@@ -219,7 +219,8 @@ impl Strategy<'_> {
         });
     }
 
-    /// Whether the entry has met its fate in `view`, a state of the copy.
+    /// Whether the entry has been committed or overwritten in `view`, a state of the copy, as the strategy intends. If
+    /// its slot has been compacted, `baseline` tells which entry the snapshot includes.
     fn has_met_fate(&self, view: &View, baseline: &Baseline) -> bool {
         let search = self.search;
         let slot = search.entry.index;
@@ -273,7 +274,8 @@ impl Strategy<'_> {
         Some(())
     }
 
-    /// Whether a message of the current round is delivered. All others are dropped.
+    /// Whether a message of the current round is delivered. All others are dropped, which keeps the chosen node's
+    /// rivals from doing anything.
     fn may_arrive(&self, message: MessageId, rounds: &RoundCounts) -> bool {
         let involves_chosen_node = message.from == self.node.into() || message.to == self.node.into();
         if !involves_chosen_node {
@@ -308,7 +310,8 @@ struct Baseline {
 }
 
 impl Baseline {
-    /// `opened` is the copy of the cluster right after the opening.
+    /// Compares the cluster at the moment of the question with `opened`, its copy right after the opening of a
+    /// strategy.
     fn new(strategy: &Strategy<'_>, opened: &View) -> Baseline {
         let search = strategy.search;
         let slot = search.entry.index;
@@ -319,7 +322,7 @@ impl Baseline {
         let has_led_throughout = before.is_leader() && after.is_leader() && before.node.epoch == after.node.epoch;
         let was_open_before = has_led_throughout && search.view.committed < slot;
         let has_lost_entry =
-            |id: &NodeId| strategy.at_start(*id).unflushed > 0 && !search.has_entry(&opened.nodes[id.index()]);
+            |id: &NodeId| strategy.at_start(*id).is_writing() && !search.has_entry(&opened.nodes[id.index()]);
         Baseline {
             keeps_entry: search.has_entry(if has_led_throughout { before } else { after }),
             is_slot_open: opened.committed < slot || was_open_before,

@@ -14,7 +14,9 @@ use crate::types::{MessageId, NodeId};
 /// A node may need one election to learn the current term.
 const MAX_CAMPAIGNS: u32 = 2;
 
-/// Tries each node that has the entry as the interim leader, but only in a Raft cluster without a leader.
+/// Looks for a schedule in which an interim leader lowers the last terms of some logs, after which the usual search
+/// finds an overwrite. It tries each node that has the entry as that leader, but only in a Raft cluster without a
+/// leader.
 pub(super) fn find_overwrite(search: &Search<'_>) -> Option<PossibleFuture> {
     let nodes = &search.view.nodes;
     if !search.run.elects_by_votes() || nodes.iter().any(NodeCard::is_leader) {
@@ -42,7 +44,8 @@ fn would_lower_last_term(follower: &NodeCard, leader: &NodeCard) -> bool {
     replacement.zip(slots.last()).is_some_and(|(new, last)| new.epoch.number < last.epoch.number)
 }
 
-/// Elects a leader, and lets it change each of these followers' logs exactly once.
+/// Makes a schedule that elects `leader`, and lets it change each of these followers' logs exactly once. `None` if it
+/// cannot win.
 fn lower_last_terms(search: &Search<'_>, leader: NodeId, followers: &[&NodeCard]) -> Option<Schedule> {
     let slot = search.entry.index;
     let mut schedule = Schedule::new(search.run.fork()?, leader);
@@ -52,6 +55,7 @@ fn lower_last_terms(search: &Search<'_>, leader: NodeId, followers: &[&NodeCard]
     if search.view.links.iter().any(|link| link.cut) {
         schedule.take(Step::Heal(Links::All));
     }
+    // All messages in flight are dropped.
     schedule.settle(&|_| false);
 
     let leads = |copy: &dyn Trial| copy.node(leader).is_some_and(|node| node.mark == RoleMark::Crown);
@@ -61,7 +65,9 @@ fn lower_last_terms(search: &Search<'_>, leader: NodeId, followers: &[&NodeCard]
             let last_term = |card: &NodeCard| card.node.slots.last().map(|last| last.epoch.number);
             last_term(copy.view(Some(slot)).card(card.id)) == last_term(card)
         };
-        involves(leader) && (!leads(copy) || followers.iter().any(|card| involves(card.id) && is_unchanged(card)))
+        // Once it leads, it hears only from the followers whose logs it has yet to change.
+        let involves_unchanged_follower = || followers.iter().any(|card| involves(card.id) && is_unchanged(card));
+        involves(leader) && (!leads(copy) || involves_unchanged_follower())
     };
     for _ in 0..MAX_CAMPAIGNS {
         schedule.campaign(&schedule.view(slot))?;

@@ -1,7 +1,7 @@
 //! Orders the sentences of an answer, and decides which of them are details.
 //!
-//! The main part states the subject, names its causes with their repair, and tells the mechanism. The remaining facts
-//! and the evidence of the experiments are details.
+//! The main part states the subject, names its causes with their repair, and explains the mechanism. The remaining
+//! facts and the evidence of the experiments are details.
 
 use super::causal_past::CausalPast;
 use super::claim::Claim;
@@ -25,49 +25,53 @@ pub(super) struct Layout {
     pub shown: Vec<Finding>,
 }
 
+/// Turns a diagnosis and the results of its experiments into claims, in the order in which they are displayed. A
+/// finding is left out if the causes, the account or the chain of events in `past` say the same.
 pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, past: &CausalPast) -> Layout {
     let Diagnosis { facts, account } = diagnosis;
     let is_named_cause = |finding: &Finding| {
         results.quotes_cause(finding) || (results.describes_cause(finding) && !account.repeats_causes)
     };
 
-    // The state that a fault has brought about, such as who is cut off from whom, does add to the mechanism.
-    let is_event =
-        |it: &Finding| matches!(it, Finding::Quoted(_) | Finding::TimedOut { .. } | Finding::MessageLost { .. });
+    // The mechanism drops only a fault's own event. The state that it has brought about, such as who is cut off from
+    // whom, still helps the reader.
+    let is_event = |finding: &Finding| {
+        matches!(finding, Finding::Quoted(_) | Finding::TimedOut { .. } | Finding::MessageLost { .. })
+    };
     let mut mechanism = mechanism_in_order(run, account);
     mechanism.retain(|finding| !(is_event(finding) && is_named_cause(finding)));
 
-    let told = [&account.opening[..], &mechanism, &account.details].concat();
-    let is_included = |fact: &Finding| told.iter().any(|told| told.covers(fact));
+    let in_account = [&account.opening[..], &mechanism, &account.details].concat();
+    let is_in_account = |fact: &Finding| in_account.iter().any(|finding| finding.covers(fact));
     let is_in_chain = |fact: &Finding| past.chain.iter().any(|link| fact.only_quotes(link.steps));
-    let mut details = facts.list.clone();
-    details.retain(|fact| !is_named_cause(fact) && !is_included(fact) && !is_in_chain(fact));
-    details.splice(..0, account.details.iter().cloned());
+    let other_facts =
+        facts.list.iter().filter(|fact| !is_named_cause(fact) && !is_in_account(fact) && !is_in_chain(fact));
+    let details: Vec<Finding> = account.details.iter().chain(other_facts).cloned().collect();
 
+    // The subject and its causes are in the main part however long they are.
     let mut claims = wording::claims(run, &account.opening);
     claims.extend_from_slice(&results.main_claims);
-    let essential = claims.len();
+    let always_in_main_part = claims.len();
     claims.extend(wording::claims(run, &mechanism));
     claims.extend(results.advice.clone());
-    let details_from = count_fitting(&claims, MAX_WORDS).max(essential);
+    let details_from = count_fitting(&claims, MAX_WORDS).max(always_in_main_part);
 
     claims.extend(wording::claims(run, &details));
     claims.extend_from_slice(&results.details);
     Layout { claims, details_from, shown: [account.opening.clone(), mechanism, details].concat() }
 }
 
-/// General rules come last, so that they are the first to make room.
+/// What follows the opening of an account: as many leading facts as fit, then what has happened, then general rules.
+/// The rules come last, so that they are the first to become details if the answer is too long.
 fn mechanism_in_order(run: &Run<'_>, account: &Account) -> Vec<Finding> {
-    let mut with_facts = wording::claims(run, &account.opening);
-    with_facts.extend(wording::claims(run, &account.leading_facts));
-    let fitting = count_fitting(&with_facts, MAX_WORDS_OF_FACTS).saturating_sub(account.opening.len());
-    let leading_facts = &account.leading_facts[..fitting];
+    let mut opening_and_facts = wording::claims(run, &account.opening);
+    opening_and_facts.extend(wording::claims(run, &account.leading_facts));
+    let fact_count = count_fitting(&opening_and_facts, MAX_WORDS_OF_FACTS).saturating_sub(account.opening.len());
+    let leading_facts = &account.leading_facts[..fact_count];
 
-    let own = account.mechanism.iter().filter(|finding| !leading_facts.iter().any(|fact| finding.repeats(fact)));
-    let (rules, mut steps): (Vec<Finding>, _) = own.cloned().partition(|finding| finding.makes_point(Point::Rule));
-    steps.splice(..0, leading_facts.iter().cloned());
-    steps.extend(rules);
-    steps
+    let rest = account.mechanism.iter().filter(|finding| !leading_facts.iter().any(|fact| finding.repeats(fact)));
+    let (rules, history): (Vec<Finding>, _) = rest.cloned().partition(|finding| finding.makes_point(Point::Rule));
+    [leading_facts, &history, &rules].concat()
 }
 
 /// How many of the first claims have at most so many words together.

@@ -9,7 +9,7 @@ use crate::playground::timeline::{ElectionReason, EventData, LoggedEvent};
 use crate::protocol::view::{LeadAttempt, Slot};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Span};
 
-/// The time from one leader's election up to the next one's, or up to the present.
+/// A leader's time in office: from its election up to the next one's, or up to the present.
 pub(crate) struct Tenure {
     pub leader: NodeId,
     pub steps: Range<StepIndex>,
@@ -30,7 +30,7 @@ pub(crate) struct Proposal {
 }
 
 impl Proposal {
-    /// The rest of its leader's term, up to the step `end`.
+    /// The rest of its leader's tenure, up to the step `end`.
     pub(super) fn tenure_until(self, end: StepIndex) -> Tenure {
         Tenure { leader: self.leader, steps: self.step..end }
     }
@@ -84,25 +84,31 @@ impl Record {
         self.sent_in(*self.steps[index].arrived.first()?, index)
     }
 
-    /// Whether the stage can still be showing the outcome of a step, because no user has acted and no node has been
-    /// elected since.
-    pub(super) fn is_still_current(&self, step: StepIndex) -> bool {
-        let steps = self.steps[step].number;
-        let has_new_request = self.requests.iter().any(|request| request.sent.steps > steps);
-        let has_new_leader = self.last_win_before(StepIndex::MAX).is_some_and(|win| win.step > step);
-        !has_new_request && !has_new_leader && !self.steps[step + 1..].iter().any(|it| it.is_intervention)
+    /// Whether the outcome of a step can still be on screen, because since then no request was sent, no user has acted
+    /// and no node has been elected.
+    pub(super) fn is_still_current(&self, index: StepIndex) -> bool {
+        let number = self.steps[index].number;
+        let has_new_request = self.requests.iter().any(|request| request.sent.steps > number);
+        let has_new_leader = self.latest_win().is_some_and(|win| win.step > index);
+        let has_new_intervention = self.steps[index + 1..].iter().any(|step| step.is_intervention);
+        !has_new_request && !has_new_leader && !has_new_intervention
     }
 
     // ------------------------------------------------------------------------------------------------ elections
 
     /// Includes the starts of forced clusters.
     pub(super) fn wins(&self) -> impl DoubleEndedIterator<Item = &ElectionEvent> {
-        self.election_events.iter().filter(|attempt| attempt.kind == LeadAttempt::Won)
+        self.election_events.iter().filter(|election| election.kind == LeadAttempt::Won)
     }
 
     /// The last election that a node had won before the step `before`. A stale leader's win does not count.
     pub(super) fn last_win_before(&self, before: StepIndex) -> Option<&ElectionEvent> {
         self.wins().filter(|win| win.step < before).max_by_key(|win| win.epoch)
+    }
+
+    /// The win of the latest epoch that has had a leader.
+    pub(super) fn latest_win(&self) -> Option<&ElectionEvent> {
+        self.last_win_before(self.steps.len())
     }
 
     /// The elections that some nodes started in these steps.
@@ -111,21 +117,21 @@ impl Record {
         nodes: NodeSet,
         during: Range<StepIndex>,
     ) -> impl DoubleEndedIterator<Item = &ElectionEvent> {
-        let starts = self.election_events.iter().filter(|attempt| attempt.kind == LeadAttempt::Started);
+        let starts = self.election_events.iter().filter(|election| election.kind == LeadAttempt::Started);
         starts.filter(move |start| nodes.contains(start.node) && during.contains(&start.step))
     }
 
-    pub(super) fn first_start(&self, node: NodeId, during: Range<StepIndex>) -> Option<&ElectionEvent> {
+    pub(super) fn first_election_start(&self, node: NodeId, during: Range<StepIndex>) -> Option<&ElectionEvent> {
         self.election_starts(NodeSet::only(node), during).next()
     }
 
-    pub(super) fn last_start(&self, node: NodeId, before: StepIndex) -> Option<&ElectionEvent> {
+    pub(super) fn last_election_start(&self, node: NodeId, before: StepIndex) -> Option<&ElectionEvent> {
         self.election_starts(NodeSet::only(node), 0..before).next_back()
     }
 
     /// The start of the election that a node has won. A node that needs no other vote starts and wins in one step.
     pub(super) fn start_of_election(&self, win: &ElectionEvent) -> Option<&ElectionEvent> {
-        self.last_start(win.node, win.step + 1)
+        self.last_election_start(win.node, win.step + 1)
     }
 
     /// What set off an election. With pre-vote, that is the start of the pre-vote.
@@ -145,28 +151,28 @@ impl Record {
         self.last_step_of(voter.into(), StepIndex::MAX, votes_in_it)
     }
 
-    /// The term of a leader, which lasts at most up to the step `end`.
+    /// The tenure of a leader, which lasts at most up to the step `end`.
     pub(super) fn tenure_of(&self, leader: NodeId, end: StepIndex) -> Tenure {
         let start = self.last_win_before(end).map_or(0, |win| win.step + 1);
         Tenure { leader, steps: start..end }
     }
 
-    /// The term of the latest leader at a step, up to and including that step.
+    /// The tenure of the latest leader at a step, up to and including that step.
     pub(super) fn tenure_at(&self, step: StepIndex) -> Option<Tenure> {
         Some(self.tenure_of(self.last_win_before(step)?.node, step + 1))
     }
 
-    /// The term that a takeover has ended.
+    /// The tenure that a takeover has ended.
     pub(super) fn tenure_before(&self, win: &ElectionEvent) -> Option<Tenure> {
         Some(self.tenure_of(win.predecessor?, win.step))
     }
 
-    /// The step in which the leader of a term stopped leading. It may not have noticed yet.
+    /// The step in which the leader of a tenure stopped leading. `None` if it has not noticed its successor yet.
     pub(super) fn step_ending(&self, tenure: &Tenure) -> Option<StepIndex> {
         tenure.steps.clone().find(|index| self.steps[*index].ex_leader == Some(tenure.leader))
     }
 
-    /// The crash that has ended a leader's term.
+    /// The crash that has ended a leader's tenure.
     pub(super) fn crash_ending(&self, tenure: &Tenure) -> Option<StepIndex> {
         self.step_ending(tenure).filter(|end| self.steps[*end].stops_a_node)
     }
@@ -186,20 +192,20 @@ impl Record {
 
     /// The last takeover, if a node has tried in vain to be the successor.
     pub(super) fn takeover_lost_by(&self, node: NodeId) -> Option<&ElectionEvent> {
-        let win = self.last_win_before(StepIndex::MAX).filter(|win| win.node != node)?;
-        self.first_start(node, self.tenure_before(win)?.steps).map(|_| win)
+        let win = self.latest_win().filter(|win| win.node != node)?;
+        self.first_election_start(node, self.tenure_before(win)?.steps).map(|_| win)
     }
 
     // ------------------------------------------------------------------------------------------------ entries
 
     /// The last step before the step `before` in which a node got a slot.
-    pub(super) fn last_arrival(&self, node: NodeId, slot: u64, before: StepIndex) -> Option<StepIndex> {
+    pub(super) fn arrival_of_slot_before(&self, node: NodeId, slot: u64, before: StepIndex) -> Option<StepIndex> {
         let mut changes = self.last_slots.iter().filter(|change| change.step < before);
         changes.rfind(|change| change.node == node && change.reaches(slot)).map(|change| change.step)
     }
 
     pub(super) fn arrival_of_slot(&self, node: NodeId, slot: u64) -> Option<StepIndex> {
-        self.last_arrival(node, slot, StepIndex::MAX)
+        self.arrival_of_slot_before(node, slot, StepIndex::MAX)
     }
 
     /// When a slot was committed, and by which node.
@@ -216,6 +222,7 @@ impl Record {
         self.commit_of(slot).map(|commit| commit.step)
     }
 
+    /// When the leader of an entry's epoch appended it. `None` if it was older than the record, or given at the start.
     pub(super) fn proposal_of(&self, entry: &Slot) -> Option<Proposal> {
         let win = self.wins().find(|win| win.epoch == entry.epoch.number)?;
         let mut changes = self.last_slots.iter().filter(|change| change.step >= win.step);
@@ -238,14 +245,18 @@ impl Record {
     /// The steps from the first attempt of a request up to its answer, or up to the present.
     pub(super) fn steps_of_request(&self, request: &LoggedRequest) -> Range<StepIndex> {
         let first = self.index_of_step(request.sent.steps).unwrap_or(0);
-        let answered = request.answer.as_ref().and_then(|(_, answered)| self.index_of_step(answered.steps));
-        first..answered.map_or(self.steps.len(), |index| index + 1)
+        first..self.answer_step(request).map_or(self.steps.len(), |index| index + 1)
+    }
+
+    /// The step in which the client got the answer to a request.
+    pub(super) fn answer_step(&self, request: &LoggedRequest) -> Option<StepIndex> {
+        let (_, answered) = request.answer.as_ref()?;
+        self.index_of_step(answered.steps)
     }
 
     /// The steps of a request's answer and of its first attempt, in this order.
     pub(super) fn answer_and_request_steps(&self, request: &LoggedRequest) -> impl Iterator<Item = StepIndex> {
-        let answered = request.answer.as_ref().map(|(_, answered)| answered.steps);
-        answered.into_iter().chain([request.sent.steps]).filter_map(|steps| self.index_of_step(steps))
+        self.answer_step(request).into_iter().chain(self.index_of_step(request.sent.steps))
     }
 
     /// The steps in which a Raft node has appended this request to its log. A retry can be appended again.
@@ -266,7 +277,7 @@ impl Record {
     pub(super) fn requester(&self, mut index: StepIndex) -> Option<Process> {
         loop {
             let sender = self.steps[index].arrived.first()?.from;
-            if sender.node().is_none() {
+            if matches!(sender, Process::Client(_)) {
                 return Some(sender);
             }
             index = self.sending_step(index).filter(|sent| *sent < index)?;

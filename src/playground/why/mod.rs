@@ -20,23 +20,37 @@
 //! | files | job |
 //! | --- | --- |
 //! | `question.rs`, `subject.rs`, `claim.rs` | the public parts of a question and its answer |
-//! | `finding.rs`, `diagnosis.rs` | what a diagnosis can first_fact, and how it collects that |
-//! | `run.rs`, `source.rs`, `assumption.rs` | what a diagnosis reads of the present, for any protocol |
-//! | `record.rs`, `event.rs`, `summary.rs`, `request_log.rs` | the recent past |
-//! | `lookup.rs`, `causal_past.rs` | finding elections, entries, requests and the causal past of an event in it |
+//! | `finding.rs`, `diagnosis.rs` | what a diagnosis can find, and how it collects that |
+//! | `run.rs`, `source.rs`, `assumptions.rs` | what a diagnosis reads of the present, for any protocol |
+//! | `record.rs`, `step_record.rs`, `summary.rs`, `request_log.rs` | the recent past |
+//! | `lookup.rs`, `causal_past.rs` | finding elections, entries, requests and the causal past of a step in it |
 //! | `futures.rs`, `interim_leader.rs`, `schedule.rs` | the search for a schedule that overwrites or commits an entry |
 //! | `questions/`, `subjects/`, `mechanisms/` | the diagnosis: each of these uses the next |
+//! | `layout.rs`, `overlap.rs`, `wording/` | ordering the findings, and turning them into claims |
 //! | `quiz.rs`, `votes.rs` | the short reasons for a question to a learner |
+//!
+//! A function's verb says what it does in a diagnosis. If its finding does not apply to the run, it adds nothing or
+//! returns `None`. Some return `Option<()>` only so that they can stop early with `?`.
+//!
+//! | verb | job |
+//! | --- | --- |
+//! | `diagnose` | returns the [`Diagnosis`] for a question |
+//! | `note_*` | adds findings to the [`Facts`] |
+//! | `account_for_*` | returns the [`Account`] of a subject |
+//! | `explain_*` | adds findings to an account |
+//! | `find_*` | looks for a finding or a step |
+//! | `describe_*` | makes the finding for something that is known to have happened |
+//! | `cite` | lists steps for the chain of events below the answer |
 
 // To add a sentence:
 //
 // 1. Add a variant to `Finding` in `finding.rs`, with the data that the sentence needs.
 // 2. Produce it where the question is diagnosed: follow the calls from its module in `questions/` into `subjects/` and
-//    `mechanisms/`. `account.tell` adds it to the main part of the answer, as long as that stays within 120 words, and
+//    `mechanisms/`. `account.add` adds it to the main part of the answer, as long as that stays within 120 words, and
 //    `facts.add` to the details. If it makes another sentence redundant, say so in `covers` in `overlap.rs`.
 // 3. Give it a kind, values and an English sentence in `wording/sentences.rs`, a section of the paper in
-//    `wording/references.rs` if it needs one, and a German sentence in `www/core/texts/de/`: `accounts.js` for what you
-//    tell, and `claims.js` for a fact.
+//    `wording/references.rs` if it needs one, and a German sentence in `www/core/texts/de/`: `accounts.js` for a
+//    finding of an account, and `claims.js` for a fact.
 // 4. Add a judge in `tests/native/why/oracle/`: a match arm for the kind, in one of the functions that `Judge::verdict`
 //    calls. `words.rs` has the rules for its wording. If random runs don't reach the sentence, add a situation to
 //    `directed.rs`.
@@ -205,10 +219,10 @@ pub(crate) fn explain(
     let account = &diagnosis.account;
     let results = original.and_then(|original| experiments::find_causes(&run, account, original)).unwrap_or_default();
 
-    // The event that the subject is about comes first, and the user's own actions next.
-    let (own_step, others) = account.steps.split_at(account.steps.len().min(1));
-    let faults: Vec<StepIndex> = results.steps().filter_map(|steps| record.index_of_step(steps)).collect();
-    let past = record.causal_past(&[own_step, &faults, others].concat(), &|process| run.name(process));
+    // The step that the subject is about comes first, and the user's own actions next.
+    let (subject_step, others) = account.steps.split_at(account.steps.len().min(1));
+    let faults: Vec<StepIndex> = results.steps().filter_map(|number| record.index_of_step(number)).collect();
+    let past = record.causal_past(&[subject_step, &faults, others].concat(), &|process| run.name(process));
 
     let Layout { mut claims, details_from, shown } = layout::arrange(&run, &diagnosis, &results, &past);
     let compat_from = claims.len();

@@ -11,7 +11,8 @@ impl Finding {
         matches!(self, Stated(own, _) if *own == point)
     }
 
-    /// One faulty link can be found from either of its ends, or on its own.
+    /// Whether two findings are equal, or describe the same faulty link. A link can be found from either of its ends,
+    /// or on its own.
     pub(super) fn is_same_fact(&self, other: &Finding) -> bool {
         match (self, other) {
             (LinkLossy { from, to, .. }, LinksLossy { node, nodes, .. })
@@ -26,36 +27,45 @@ impl Finding {
         }
     }
 
-    /// Whether it says the same as a finding that is told already, if only about another moment or message.
-    pub(super) fn repeats(&self, told: &Finding) -> bool {
-        match (self, told) {
-            (Quoted(own), Quoted(told)) => Quote { at: told.at, steps: told.steps, ..(**own).clone() } == **told,
-            (ReachesMinority(own), ReachesMinority(told)) if own.at.is_some() == told.at.is_some() => {
-                Minority { at: told.at, ..*own } == *told
+    /// Whether it says the same as an earlier finding, if only about another moment or message.
+    pub(super) fn repeats(&self, earlier: &Finding) -> bool {
+        match (self, earlier) {
+            (Quoted(own), Quoted(earlier)) => {
+                Quote { at: earlier.at, steps: earlier.steps, ..(**own).clone() } == **earlier
+            }
+            (ReachesMinority(own), ReachesMinority(earlier)) if own.at.is_some() == earlier.at.is_some() => {
+                Minority { at: earlier.at, ..*own } == *earlier
             }
             (
                 HeldByMinority { slot, holders, at: Some(_), .. },
-                HeldByMinority { slot: told_slot, holders: told_holders, at: Some(_), .. },
-            ) => (slot, holders) == (told_slot, told_holders),
+                HeldByMinority { slot: earlier_slot, holders: earlier_holders, at: Some(_), .. },
+            ) => (slot, holders) == (earlier_slot, earlier_holders),
             (
                 LeaderUnheard { leader, nodes, silence, .. },
-                LeaderUnheard { leader: told_leader, nodes: told_nodes, silence: told_silence, .. },
-            ) => (leader, silence) == (told_leader, told_silence) && (nodes == told_nodes || silence.affects_all()),
-            (MessageSlow { id, message, took }, MessageSlow { id: told, message: told_message, took: told_took }) => {
-                (id.from, id.to, message, rounded(*took)) == (told.from, told.to, told_message, rounded(*told_took))
+                LeaderUnheard { leader: earlier_leader, nodes: earlier_nodes, silence: earlier_silence, .. },
+            ) => {
+                (leader, silence) == (earlier_leader, earlier_silence)
+                    && (nodes == earlier_nodes || silence.affects_all())
+            }
+            (
+                MessageSlow { id, message, took },
+                MessageSlow { id: earlier, message: earlier_message, took: earlier_took },
+            ) => {
+                (id.from, id.to, message, rounded(*took))
+                    == (earlier.from, earlier.to, earlier_message, rounded(*earlier_took))
             }
             // After a wipe, a node can win the same term again.
-            (WonVotes { win, .. }, WonVotes { win: told, .. }) => {
-                (win.node, win.epoch, win.supporters) == (told.node, told.epoch, told.supporters)
+            (WonVotes { win, .. }, WonVotes { win: earlier, .. }) => {
+                (win.node, win.epoch, win.supporters) == (earlier.node, earlier.epoch, earlier.supporters)
             }
-            _ => self.is_same_fact(told),
+            _ => self.is_same_fact(earlier),
         }
     }
 
-    /// Whether a reader who is told this learns nothing more from a fact.
+    /// Whether a reader who has read this finding learns nothing more from `fact`.
     pub(super) fn covers(&self, fact: &Finding) -> bool {
         let is_role = matches!(fact, Leads(_) | Role(_));
-        // Facts about a leader quote how it got its role, which is old news once it is in trouble.
+        // Facts about a leader quote how it got its role, which no longer matters once it is in trouble.
         let is_role_or_its_origin = is_role || matches!(fact, Quoted(_));
         let is_general_rule = matches!(fact, RuleOfEvent(_));
         let is_implied = match self {
@@ -88,7 +98,7 @@ impl Finding {
         is_implied || fact.repeats(self)
     }
 
-    /// Whether it only quotes the event list's event for a step. That of a violation also says what is wrong.
+    /// Whether it only quotes an event of the step with this number. The quote of a violation also says what is wrong.
     pub(super) fn only_quotes(&self, steps: u64) -> bool {
         matches!(self, Quoted(quote) if quote.steps == steps && !quote.is_violation())
     }

@@ -33,25 +33,30 @@ pub(crate) enum QuizTopic {
     },
 }
 
-/// Empty if there is nothing to say.
+/// The claims that say why a choice is right or wrong. Empty if there is nothing to say.
 pub(crate) fn quiz_reason(
     (source, record): (&dyn ExplainSource, &Record),
     history: &dyn History,
     topic: QuizTopic,
 ) -> Result<Vec<Claim>, String> {
+    // The view must show the slot in question.
     let slot = if let QuizTopic::Question(question) = topic { Asked::About(question).slot() } else { None };
     let view = source.with_details(source.view(slot));
     let run = &Run::new((source, record), &view, Some(history));
     // Only an account looks at the past, which is not worth its replays here.
     let without_past = &Run { history: None, ..*run };
-    let facts_about = |question| diagnose(without_past, Asked::About(question), None).map(|it| it.facts.list);
+    let facts_about =
+        |question| diagnose(without_past, Asked::About(question), None).map(|diagnosis| diagnosis.facts.list);
 
     let facts = match topic {
         QuizTopic::Vote { voter, candidate } => {
             return Ok(vec![Claim::new("", &word_vote(run, voter, candidate), &node_id)]);
         }
         QuizTopic::Question(question) => facts_about(question)?,
-        QuizTopic::Candidacy(node) => try_candidacy(run, run.node(node)).1.list,
+        QuizTopic::Candidacy(node) => {
+            let (_, reasons) = try_candidacy(run, run.node(node));
+            reasons.list
+        }
         QuizTopic::MissingVote { voter, candidate } => {
             // The node's last refusal explains the missing vote only if it went to this candidate.
             let mut refusals = facts_about(Question::Refusal(voter))?;
@@ -65,7 +70,7 @@ pub(crate) fn quiz_reason(
 /// Keeps the first fact, plus the second one if the first is no reason on its own.
 fn shorten(mut facts: Vec<Finding>) -> Vec<Finding> {
     facts.retain(|fact| !is_irrelevant(fact));
-    // A condition counts a slot as committed only once a process has learned that, so these would contradict it.
+    // A quiz counts a slot as committed only once a process has learned that, so these would contradict it.
     if matches!(facts.first(), Some(Stated(Point::Chosen(_), _))) {
         facts.retain(|fact| !matches!(fact, Stated(Point::Chosen(_) | Point::NeverOverwritten, _)));
     }
@@ -91,6 +96,7 @@ fn is_irrelevant(fact: &Finding) -> bool {
     is_about_future || matches!(fact, RuleOfEvent(_) | Follows { .. } | Unexamined { .. })
 }
 
+/// Whether a fact states a result without its reason.
 fn is_bare_result(fact: &Finding) -> bool {
     matches!(fact, Committed(_) | Leads(_) | Role(_) | Waiting { .. } | Violation | Stated(Point::ElectionDuration, _))
 }

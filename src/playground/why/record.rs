@@ -41,6 +41,12 @@ pub(crate) struct OtherLeader {
 }
 
 impl ElectionEvent {
+    /// Whether a node has won an election that replaces an earlier leader.
+    pub(super) fn is_takeover(&self) -> bool {
+        self.predecessor.is_some()
+    }
+
+    /// Whether a node has won an election, and has not been imposed by an operator.
     pub(super) fn is_win(&self) -> bool {
         self.kind == LeadAttempt::Won && !self.is_imposed
     }
@@ -69,7 +75,7 @@ pub(super) struct Execution {
     pub applied: AppliedRequest,
 }
 
-/// The steps of a run from some moment on. Steps are referred to by their index in it.
+/// The steps of a run from some moment on. They are referred to by their index in it.
 #[derive(Clone, Debug, Default)]
 pub struct Record {
     pub(super) steps: Vec<StepRecord>,
@@ -81,7 +87,7 @@ pub struct Record {
     latest_led_epoch: u64,
     /// The node that has led it.
     latest_leader: Option<NodeId>,
-    /// How many steps the log had had after the last step.
+    /// How many events had been logged after the last step.
     event_count: u64,
     /// The steps in which each process took part, in order.
     pub(super) steps_of: SortedMap<Process, Vec<StepIndex>>,
@@ -121,7 +127,7 @@ impl Record {
         }
     }
 
-    /// Adds the last step, whose text is `text`. Call it after every step.
+    /// Adds the last step, which a script writes as `text`. Call it after every step.
     pub fn record_step<P: Protocol>(&mut self, run: &ObservedRun<P>, text: String) {
         let cluster = run.cluster();
         let mut step = StepRecord {
@@ -159,7 +165,7 @@ impl Record {
         self.finish_step(run, step, cluster.count(), cluster.changed_nodes());
     }
 
-    /// Completes the step with what the step changed in the nodes, and appends it. This is the part of
+    /// Completes the record of a step with what it changed in the nodes, and appends it. This is the part of
     /// [`Record::record_step`] that is compiled once for all protocols.
     #[inline(never)]
     fn finish_step(&mut self, run: &dyn Trial, mut step: StepRecord, node_count: u8, changed_nodes: NodeSet) {
@@ -210,8 +216,7 @@ impl Record {
             // The deciding vote is that of the message which has just arrived, unless the node needs only its own.
             let counted = self.nodes.get(node.index()).map_or(NodeSet::EMPTY, NodeSummary::votes);
             let wins_at_once = step.lead_attempts.contains(&(node, LeadAttempt::Started));
-            let sender = step.sender();
-            let deciding = sender.filter(|_| !wins_at_once).unwrap_or(node);
+            let deciding = if wins_at_once { node } else { step.sender().unwrap_or(node) };
             self.election_events.push(ElectionEvent {
                 step: self.steps.len(),
                 at: step.at,
@@ -226,6 +231,7 @@ impl Record {
         }
     }
 
+    /// The leader of the latest epoch, if it still leads and is not the `challenger`, which is starting an election.
     fn other_leader(&self, challenger: NodeId) -> Option<OtherLeader> {
         let id = self.latest_leader.filter(|id| *id != challenger)?;
         let leader =
@@ -239,7 +245,7 @@ impl Record {
     fn update_links(&mut self, links: Vec<LinkSummary>) -> Vec<FaultyLink> {
         let before = std::mem::replace(&mut self.links, links);
         let mut faults = Vec::new();
-        // The step has added a node. The lists no longer event up, but such a step makes no link worse.
+        // The step has added a node. The lists no longer line up, but such a step makes no link worse.
         if before.len() != self.links.len() {
             return faults;
         }
@@ -312,7 +318,7 @@ impl Record {
         Stamp { at: at.max(self.start.at), steps: self.start.steps + count as u64 }
     }
 
-    /// The step after which the run had had so many steps.
+    /// Where the record has the step with this number in the run.
     pub(super) fn index_of_step(&self, number: u64) -> Option<StepIndex> {
         self.steps.binary_search_by_key(&number, |step| step.number).ok()
     }
@@ -323,7 +329,8 @@ impl Record {
         self.steps[..self.steps.len().min(by.saturating_add(1))].iter().rposition(sends)
     }
 
-    /// Appends a step, and adds it to the indexes.
+    /// Appends a step, and adds it to the indexes: by process, by the slot that it chooses, and by the slot that it
+    /// applies.
     fn push(&mut self, step: StepRecord) {
         let index = self.steps.len();
         for process in &step.participants {

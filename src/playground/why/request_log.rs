@@ -115,6 +115,7 @@ impl RequestLog {
         }
     }
 
+    /// If the client's running request has just been answered, stores that answer.
     fn record_answer(&mut self, client: &Client, now: Stamp) {
         let progress = &mut self.clients[client.id.index()];
         if let Some(attempt) = progress.running
@@ -126,6 +127,8 @@ impl RequestLog {
         }
     }
 
+    /// If the client is waiting for an answer, logs its request if that is new, or else counts a retry if it has made
+    /// one.
     fn record_attempt(&mut self, client: &Client, now: Stamp) {
         let Some(pending) = &client.pending else { return };
         let progress = &mut self.clients[client.id.index()];
@@ -188,8 +191,8 @@ impl RequestLog {
 
     /// The first get that should have seen `write`, and did not.
     pub(super) fn read_that_missed(&self, write: &LoggedRequest) -> Option<&LoggedRequest> {
-        let is_it = |missed: &LoggedRequest| missed.client == write.client && missed.seq == write.seq;
-        let misses_it = |read: &&LoggedRequest| self.missed_write(read).is_some_and(is_it);
+        let is_this_write = |missed: &LoggedRequest| missed.client == write.client && missed.seq == write.seq;
+        let misses_it = |read: &&LoggedRequest| self.missed_write(read).is_some_and(is_this_write);
         self.iter().filter(|read| read.request.command.key() == write.request.command.key()).find(misses_it)
     }
 }

@@ -8,7 +8,7 @@ use super::request_log::Stamp;
 use super::source::{ExplainSource, TOTAL_LOSS};
 use super::step_record::{StepIndex, StepRecord};
 use crate::playground::view::{DetailedView, MessageCard, NodeCard, View};
-use crate::protocol::view::{Peer, RoleMark, Slot, Vocabulary};
+use crate::protocol::view::{Peer, RoleMark, Shape, Slot, Vocabulary};
 use crate::protocol::{Claims, Topic};
 use crate::rng::Ratio;
 use crate::types::{MessageId, NodeId, NodeSet, Process, Span};
@@ -28,7 +28,7 @@ pub(crate) trait History {
     /// See [`broken_assumptions`](super::broken_assumptions).
     fn broken_assumptions(&self) -> &[Finding];
 
-    /// The latest term of any given entry, if the only breach is that such a term can be won a second time.
+    /// The latest term of any given entry, if the only broken assumption is that such a term can be won a second time.
     fn latest_of_impossible_terms(&self) -> Option<u64>;
 
     /// The cluster after so many steps, with its logs from a slot on.
@@ -111,6 +111,7 @@ impl<'a> Run<'a> {
         main_timers.map(|timer| timer.due.since(timer.started)).fold(Span::ZERO, Span::max)
     }
 
+    /// Whether a wait is long enough to mention, compared with the election timeout.
     pub(super) fn is_notable(&self, wait: Span) -> bool {
         wait.0 * NOTABLE_PART > self.longest_timeout().0
     }
@@ -178,13 +179,22 @@ impl<'a> Run<'a> {
         self.record.steps.len()
     }
 
-    /// The cluster right after a step. It shows the logs from a slot on, or else their ends.
-    pub(super) fn view_after(&self, step: StepIndex, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        self.history?.view_after(self.step(step).number, from_slot)
+    /// The cluster right after a step, with the ends of its logs. `None` if the past cannot be replayed.
+    pub(super) fn view_after(&self, step: StepIndex) -> Option<Rc<DetailedView>> {
+        self.history?.view_after(self.step(step).number, None)
     }
 
-    pub(super) fn view_before(&self, step: StepIndex, from_slot: Option<u64>) -> Option<Rc<DetailedView>> {
-        self.history?.view_after(self.step(step).number - 1, from_slot)
+    /// Like [`Run::view_after`], but it shows the logs from this slot on.
+    pub(super) fn view_of_slot_after(&self, step: StepIndex, slot: u64) -> Option<Rc<DetailedView>> {
+        self.history?.view_after(self.step(step).number, Some(slot))
+    }
+
+    pub(super) fn view_before(&self, step: StepIndex) -> Option<Rc<DetailedView>> {
+        self.history?.view_after(self.step(step).number - 1, None)
+    }
+
+    pub(super) fn view_of_slot_before(&self, step: StepIndex, slot: u64) -> Option<Rc<DetailedView>> {
+        self.history?.view_after(self.step(step).number - 1, Some(slot))
     }
 
     /// The election that a leader has won, if the record has it.
@@ -198,7 +208,8 @@ impl<'a> Run<'a> {
         self.record.last_stop(id, self.end())
     }
 
-    /// When something that began in this step had taken unusually long, or the present if it has not yet.
+    /// The moment one election timeout after this step, or the present if that comes first. Without a step, it is the
+    /// start of the record.
     pub(super) fn overdue_since(&self, step: Option<StepIndex>) -> Stamp {
         let Some(step) = step else { return self.record.stamp(None) };
         self.record.stamp_at(self.view.now.min(self.step(step).at + self.longest_timeout()))
@@ -208,6 +219,21 @@ impl<'a> Run<'a> {
 impl NodeCard {
     pub(super) fn is_running(&self) -> bool {
         self.up && !self.paused
+    }
+
+    /// Whether it is trying to become the leader.
+    pub(super) fn is_candidate(&self) -> bool {
+        self.node.mark == RoleMark::Seeking
+    }
+
+    /// Whether it has writes that are not on disk yet.
+    pub(super) fn is_writing(&self) -> bool {
+        self.unflushed > 0
+    }
+
+    /// Whether its commit index is no further than its snapshot, which is how a restart leaves it.
+    pub(super) fn knows_no_commit_in_log(&self) -> bool {
+        self.node.committed < self.node.first_slot
     }
 
     /// A slot of the node's log, if the view shows it.
@@ -235,6 +261,24 @@ impl NodeCard {
 
     pub(super) fn members(&self) -> NodeSet {
         self.voters().or(self.node.learners)
+    }
+}
+
+// The shape in which the web app draws a message tells its purpose, for any protocol.
+impl MessageCard {
+    /// Whether it asks for a vote or a promise, or replies to that.
+    pub(super) fn is_about_election(&self) -> bool {
+        self.shape == Shape::Triangle
+    }
+
+    /// Whether it carries entries, or replies to them.
+    pub(super) fn is_about_entries(&self) -> bool {
+        self.shape == Shape::Square
+    }
+
+    /// Whether it carries entries or a snapshot, and so can change the log of its receiver.
+    pub(super) fn carries_log(&self) -> bool {
+        !self.reply && matches!(self.shape, Shape::Square | Shape::Block)
     }
 }
 
@@ -266,8 +310,8 @@ impl View {
 
     /// The running nodes with which a node can exchange messages, and the node itself if it runs.
     pub(super) fn reachable_from(&self, node: NodeId) -> NodeSet {
-        let is_partner = |other: &NodeId| *other == node || !(self.blocks(node, *other) || self.blocks(*other, node));
-        self.running().map(|card| card.id).filter(is_partner).collect()
+        let is_reachable = |other: &NodeId| *other == node || !(self.blocks(node, *other) || self.blocks(*other, node));
+        self.running().map(|card| card.id).filter(is_reachable).collect()
     }
 
     /// These nodes, and all whose messages reach one of them. Others have no part in their elections, however many

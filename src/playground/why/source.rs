@@ -262,7 +262,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
         let responds =
             |id: NodeId| cluster.states().get(id.index()).is_some_and(Option::is_some) && !cluster.host(id).paused;
         let links = &cluster.network().links;
-        let open = |from: NodeId, to: NodeId| {
+        let is_open = |from: NodeId, to: NodeId| {
             if from == to {
                 return true;
             }
@@ -270,6 +270,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
             !link.cut && link.rules.unwrap_or(links.ordinary).loss != TOTAL_LOSS
         };
         let state = ClusterState {
+            // Nodes can have options of their own, so use those of the node that the topic is about.
             config: match topic {
                 Topic::Uncommitted(_, of) => config_of_leader(cluster, of),
                 Topic::Rule(Mechanism::KeepsLead | Mechanism::ReadIndex) => config_of_leader(cluster, None),
@@ -280,7 +281,7 @@ impl<P: Protocol> ExplainSource for ObservedRun<P> {
             },
             nodes: cluster.states(),
             disks: NodeId::all(cluster.count()).map(|id| cluster.host(id).disk.durable()).collect(),
-            connected: &|a, b| responds(a) && responds(b) && open(a, b) && open(b, a),
+            connected: &|a, b| responds(a) && responds(b) && is_open(a, b) && is_open(b, a),
         };
         P::claims(&state, topic)
     }

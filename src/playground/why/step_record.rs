@@ -225,6 +225,7 @@ impl StepRecord {
         self.is_intervention && (self.events.iter().any(is_delayed) || self.lost.iter().any(is_dropped))
     }
 
+    /// Whether a node crashed or restarted, or changed its role, epoch, vote, leader or tally.
     pub(super) fn changes_election_of(&self, process: Process) -> bool {
         process.node().is_some_and(|node| self.election_changes.contains(node))
     }
@@ -328,15 +329,16 @@ impl StepRecord {
         if is_reported || !before.election.is_up {
             return;
         }
-        let is_later = after.election.epoch > before.election.epoch;
-        if is_later && self.timer_fired == Some(id) {
+        let has_later_epoch = after.election.epoch > before.election.epoch;
+        if has_later_epoch && self.timer_fired == Some(id) {
             self.lead_attempts.push((id, LeadAttempt::Started));
         }
-        if after.leads && (is_later || !before.leads) {
+        if after.leads && (has_later_epoch || !before.leads) {
             self.lead_attempts.push((id, LeadAttempt::Won));
         }
     }
 
+    /// Records what a node's protocol has reported: the rule it followed, and any request, election or refusal.
     pub(super) fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote) {
         let rule = note.rule();
         if let Some(text) = rule {
@@ -350,6 +352,7 @@ impl StepRecord {
         }
     }
 
+    /// Records that a message was lost. Dropping one by hand makes the step an intervention.
     pub(super) fn add_loss(&mut self, message: MessageId, why: LossReason, is_link_cut: bool) {
         // `settle` drops the messages on a cut link, but it is the cut that keeps them from arriving.
         let why = if why == LossReason::Manual && is_link_cut { LossReason::Cut } else { why };
@@ -357,6 +360,7 @@ impl StepRecord {
         self.lost.push((message, why));
     }
 
+    /// Records what the simulator has reported: who took part, and whether a user or a script caused it.
     pub(super) fn add_sim_event(&mut self, sim_event: &SimEvent) {
         self.is_intervention |= match sim_event {
             SimEvent::Duplicated { forced, .. } | SimEvent::TimerFired { forced, .. } => *forced,
@@ -407,7 +411,8 @@ impl StepRecord {
         }
     }
 
-    /// Counts as changed all clients that took part, and the nodes that the event log mentions, not only in a detail.
+    /// Completes `changed` with all clients that took part, and with the nodes that have an event above the weight of a
+    /// detail.
     pub(super) fn mark_other_changes(&mut self) {
         for &process in &self.participants {
             let is_logged =

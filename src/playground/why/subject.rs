@@ -112,6 +112,7 @@ pub(crate) enum Situation {
 }
 
 impl Situation {
+    /// The public form of a situation that `began` at this moment.
     pub(super) fn subject(self, began: Stamp) -> Subject {
         let kind = match self {
             Situation::Ordinary(kind) => kind,

@@ -17,6 +17,7 @@ struct LogEnd {
 }
 
 impl LogEnd {
+    /// The term and index of a node's last entry, which its snapshot may have replaced.
     fn of(node: NodeId, view: &View) -> LogEnd {
         let state = &view.nodes[node.index()].node;
         let last_entry = state.slots.last().map(|slot| &slot.epoch);
@@ -39,20 +40,23 @@ pub(super) fn word_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sent
     }
 }
 
+/// Compares the two logs as they were when the voter last decided on a vote. Returns what [`compare_logs`] does, or
+/// `None` if the record does not have that election.
 fn compare_at_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Option<(&'static str, String)> {
     // A node grants its vote again if the request is repeated, but the logs at the first time decided it.
     let vote = run.record.last_step(|step| step.vote_granted_by(voter).is_some_and(|vote| !vote.is_repeated))?;
-    let at_vote = run.view_after(vote, None)?;
+    let at_vote = run.view_after(vote)?;
     let term = at_vote.card(voter).epoch_number();
 
     // The request describes the candidate's log as it was when the election started.
     let start =
         run.record.election_starts(NodeSet::only(candidate), 0..run.end()).rfind(|start| start.epoch == term)?;
-    let at_start = run.view_after(start.step, None)?;
+    let at_start = run.view_after(start.step)?;
     Some(compare_logs(candidate, LogEnd::of(candidate, &at_start), LogEnd::of(voter, &at_vote)))
 }
 
-/// The value `logs` of the claim, and the end of its sentence.
+/// How the candidate's log (`theirs`) compares with the voter's (`own`): as the value `logs` of the claim, and as the
+/// end of its sentence.
 fn compare_logs(candidate: NodeId, theirs: LogEnd, own: LogEnd) -> (&'static str, String) {
     match theirs.cmp(&own) {
         // Only a bug lets this happen.

@@ -23,7 +23,7 @@ enum Challenge {
     LeaderPaused,
     Refused,
     Unheard,
-    Told,
+    Requested,
 }
 
 /// How a leader lost its role.
@@ -41,10 +41,10 @@ const CHALLENGES: [(Challenge, &str, &str); 6] = [
     (Challenge::LeaderPaused, "leader-paused", "while the leading node was paused"),
     (Challenge::Refused, "refused", "after refusing the messages of the leading node"),
     (Challenge::Unheard, "unheard", "although another node led"),
-    (Challenge::Told, "told", "on request, without waiting for its timer"),
+    (Challenge::Requested, "told", "on request, without waiting for its timer"),
 ];
 
-/// For the question `changes`.
+/// Notes the retired claims for the question `changes`.
 pub(super) fn note_changes(run: &Run<'_>, facts: &mut Facts) {
     let series = last_election_series(run);
     note_summary(run, facts, series);
@@ -53,7 +53,7 @@ pub(super) fn note_changes(run: &Run<'_>, facts: &mut Facts) {
     }
 }
 
-/// A question about the present includes the series only if that spans many epochs and is still going on.
+/// Notes the last series of elections for a question about the present, if it spans many epochs and is still going on.
 pub(super) fn note_if_unstable(run: &Run<'_>, facts: &mut Facts) {
     let series = last_election_series(run);
     let lowest = series.iter().map(|election| election.epoch).min().unwrap_or(0);
@@ -64,6 +64,7 @@ pub(super) fn note_if_unstable(run: &Run<'_>, facts: &mut Facts) {
     }
 }
 
+/// If the election timeout leaves enough time for an election, notes that and how long one takes.
 fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
     if let Some(duration @ Finding::Stated(Point::ElectionInTime { total, timeout }, _)) =
         find_sufficient_election_time(run)
@@ -76,10 +77,12 @@ fn note_sufficient_timeout(run: &Run<'_>, facts: &mut Facts) {
     }
 }
 
+/// Sums up a series of elections: the takeovers, the leaders that were lost, how often each node challenged a leader
+/// and why, and the rules behind that.
 fn note_summary(run: &Run<'_>, facts: &mut Facts, series: &[ElectionEvent]) {
     let (Some(first), Some(last)) = (series.first(), series.last()) else { return };
     // The displayed claim counts only the takeovers that have the same cause.
-    let takeovers: Vec<&ElectionEvent> = series.iter().filter(|election| election.predecessor.is_some()).collect();
+    let takeovers: Vec<&ElectionEvent> = series.iter().filter(|election| election.is_takeover()).collect();
     facts.add(takeover::headline(&takeovers));
     facts.add(find_most_frequent_loser(run, series));
     facts.add(count_lost_leaders(run, first, last, LeaderLoss::Crash));
@@ -119,8 +122,8 @@ fn note_summary(run: &Run<'_>, facts: &mut Facts, series: &[ElectionEvent]) {
 /// The rule behind an election. If its series `has_takeover`, the rule also says what it does to the old leader.
 fn mechanism_of_election(start: &StepRecord, challenge: Option<Challenge>, has_takeover: bool) -> Option<Mechanism> {
     Some(match challenge {
-        Some(Challenge::Told) if has_takeover => Mechanism::RequestedElection,
-        Some(Challenge::Told) => Mechanism::Election,
+        Some(Challenge::Requested) if has_takeover => Mechanism::RequestedElection,
+        Some(Challenge::Requested) => Mechanism::Election,
         Some(Challenge::Removed) => Mechanism::RemovedNode,
         Some(Challenge::Refused) => Mechanism::StaleHeartbeats,
         Some(_) if has_takeover => Mechanism::LaterEpoch,
@@ -140,7 +143,8 @@ fn find_most_frequent_loser(run: &Run<'_>, series: &[ElectionEvent]) -> Option<F
     let count = starts_of(&node);
     let started = count_of(run.all_nodes(), LeadAttempt::Started);
     let has_won = count_of(NodeSet::only(node), LeadAttempt::Won) > 0;
-    if count < MANY_EPOCHS || 2 * count <= started || has_won {
+    let has_started_most = 2 * count > started;
+    if count < MANY_EPOCHS || !has_started_most || has_won {
         return None;
     }
     Some(retired(claim!(
@@ -168,6 +172,7 @@ fn count_lost_leaders(run: &Run<'_>, first: &ElectionEvent, last: &ElectionEvent
     )))
 }
 
+/// Counts the messages that were lost at random between two elections. `None` if there were none.
 fn count_lost_messages(run: &Run<'_>, first: &ElectionEvent, last: &ElectionEvent) -> Option<Finding> {
     let losses = run.record.steps[first.step..=last.step].iter().flat_map(|step| &step.lost);
     let count = losses.filter(|(_, why)| *why == LossReason::Random).count() as u64;
@@ -191,7 +196,7 @@ fn classify_challenge(run: &Run<'_>, start: &ElectionEvent) -> Option<Challenge>
     let is_requested =
         step.starts_election_for(ElectionReason::Transfer) || step.starts_election_for(ElectionReason::Operator);
     if is_forced || is_requested {
-        return Some(Challenge::Told);
+        return Some(Challenge::Requested);
     }
 
     let leader = start.other_leader?;
@@ -207,7 +212,7 @@ fn classify_challenge(run: &Run<'_>, start: &ElectionEvent) -> Option<Challenge>
     }
 
     // A node in a later term refuses the leader's heartbeats, so they do not reset its timer.
-    let previous_start = record.last_start(start.node, start.step).map(|previous| previous.step);
+    let previous_start = record.last_election_start(start.node, start.step).map(|previous| previous.step);
     let refusal = record.last_event_of(start.node, kind!(StaleAppend), start.step);
     let has_refused = refusal.is_some_and(|(index, event)| {
         Some(index) > previous_start && event.data == EventData::StaleAppend { term: leader.epoch }

@@ -7,13 +7,12 @@ use crate::playground::view::NodeCard;
 use crate::playground::why::mechanisms::progress;
 use crate::playground::why::{Asked, Diagnosis, Facts, Finding, Run, questions};
 use crate::protocol::Point;
-use crate::protocol::view::RoleMark;
 
 /// Notes what the answer would say if the terms were possible, as far as it is true.
 pub(super) fn note_true_claims(run: &Run<'_>, facts: &mut Facts, asked: Asked) -> Option<()> {
     let latest_given_term = run.history?.latest_of_impossible_terms()?;
     let as_if_possible = Run { broken_assumptions: Some(&[]), ..*run };
-    let Diagnosis { facts: own, account } = questions::diagnose(&as_if_possible, asked, None).ok()?;
+    let Diagnosis { facts: other_facts, account } = questions::diagnose(&as_if_possible, asked, None).ok()?;
 
     let has_guarantees = has_moved_past_term(run, latest_given_term);
     let is_true = |finding: &Finding| match finding {
@@ -30,7 +29,7 @@ pub(super) fn note_true_claims(run: &Run<'_>, facts: &mut Facts, asked: Asked) -
         }
         _ => has_guarantees,
     };
-    let findings = [own.list, account.opening, account.mechanism, account.details].concat();
+    let findings = [other_facts.list, account.opening, account.mechanism, account.details].concat();
     facts.add_all(findings.into_iter().filter(is_true).collect());
     Some(())
 }
@@ -40,7 +39,7 @@ pub(super) fn note_true_claims(run: &Run<'_>, facts: &mut Facts, asked: Asked) -
 fn has_moved_past_term(run: &Run<'_>, term: u64) -> bool {
     let leads_or_campaigns = |card: &NodeCard| {
         let is_in_given_term = card.node.epoch.as_ref().is_some_and(|epoch| epoch.number <= term);
-        card.up && is_in_given_term && matches!(card.node.mark, RoleMark::Crown | RoleMark::Seeking)
+        card.up && is_in_given_term && (card.is_leader() || card.is_candidate())
     };
     let has_later_commit = |card: &NodeCard| {
         let entries = card.node.slots.iter().filter(|slot| slot.committed).map(|slot| &slot.epoch);
@@ -55,7 +54,8 @@ fn has_moved_past_term(run: &Run<'_>, term: u64) -> bool {
 fn is_on_every_node(run: &Run<'_>, slot: u64) -> bool {
     let committed = progress::committed_entry(run.view, slot).map(|(_, entry)| &entry.digest);
     let has_it = |card: &NodeCard| match card.slot(slot) {
-        Some(own) => Some(&own.digest) == committed && card.unflushed == 0,
+        Some(own) => Some(&own.digest) == committed && !card.is_writing(),
+        // Its snapshot includes the slot.
         None => slot < card.node.first_slot,
     };
     run.view.nodes.iter().all(has_it)

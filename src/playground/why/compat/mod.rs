@@ -23,7 +23,8 @@ use crate::protocol::view::Landmark;
 use crate::protocol::{Mechanism, Point, Sentence, Statement, Topic, claim};
 use crate::types::NodeSet;
 
-/// The claims to add to an answer that has `shown` these findings.
+/// The claims to append to an answer: all that earlier releases gave for this question, except for those that the
+/// `shown` findings make already.
 pub(super) fn claims(
     run: &Run<'_>,
     asked: Asked,
@@ -113,6 +114,7 @@ fn note_leadership(run: &Run<'_>, facts: &mut Facts) {
     note_stall(run, facts, leader);
 }
 
+/// If a running leader has been unable to commit its next entry for long, notes that and the rule behind it.
 fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
     if leader.paused || !progress::is_stalled(run, leader) {
         return;
@@ -121,6 +123,7 @@ fn note_stall(run: &Run<'_>, facts: &mut Facts, leader: &NodeCard) {
     note_rule_for_commit(run, facts);
 }
 
+/// If no node leads, notes that, the rule for elections, and what became of the last leader.
 fn note_lack_of_leader(run: &Run<'_>, facts: &mut Facts) {
     if !run.lacks_leader() {
         return;
@@ -133,11 +136,12 @@ fn note_lack_of_leader(run: &Run<'_>, facts: &mut Facts) {
     note_last_leader(run, facts);
 }
 
-/// Programs expect a verdict with its reason on every node, even on one that never tries to lead.
+/// Notes that the nodes which never try to lead would lose. Programs expect a verdict with its reason on every node.
 fn note_other_verdicts(run: &Run<'_>, facts: &mut Facts) {
     for node in run.all_nodes().minus(questions::candidates(run)).iter() {
         facts.add(Finding::WouldLose(node));
-        facts.add_all(questions::try_candidacy(run, run.node(node)).1.list);
+        let (_, reasons) = questions::try_candidacy(run, run.node(node));
+        facts.add_all(reasons.list);
     }
 }
 
@@ -149,7 +153,7 @@ fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
     if !run.step(election).forces_cluster {
         facts.add(retired(claim!("last-elected"(node), "The last node to take the lead was {node}.")));
     }
-    cite::note_step(run, facts, end, None);
+    cite::note_events(run, facts, end);
     if run.step(end).has(kind!(QuorumLost)) {
         facts.add(cite::rule_for(run, Mechanism::CheckQuorum));
     }
@@ -158,7 +162,8 @@ fn note_last_leader(run: &Run<'_>, facts: &mut Facts) -> Option<()> {
 
 // ---------------------------------------------------------------------------------------------------- entries
 
-/// Programs expect the result of the search for an overwrite, even if the entry is proven to be safe.
+/// Searches for a way to overwrite an entry that is proven to be safe, because programs expect the result of that
+/// search.
 fn note_search_despite_proof(run: &Run<'_>, facts: &mut Facts) {
     if facts.has_statement(Point::Safe)
         && let Some(Finding::NotCommitted { node, entry, .. }) = first_fact!(facts, NotCommitted { .. })
@@ -169,6 +174,7 @@ fn note_search_despite_proof(run: &Run<'_>, facts: &mut Facts) {
 
 // ---------------------------------------------------------------------------------------------------- links and lag
 
+/// Notes the cut links of each leader. Those between the latest leader and a stale one are noted only once.
 fn note_links_of_leaders(run: &Run<'_>, facts: &mut Facts) {
     let leaders = run.leaders();
     let Some((latest, stale_leaders)) = leaders.split_first() else { return };
@@ -178,7 +184,8 @@ fn note_links_of_leaders(run: &Run<'_>, facts: &mut Facts) {
     }
 }
 
-/// Unlike `cut-off`, these kinds treat each direction separately, and include nodes that are down.
+/// Notes which links between a node and these `others` are cut. Unlike the claim `cut-off`, these kinds treat each
+/// direction separately, and include nodes that are down.
 fn note_cut_links(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, others: NodeSet) {
     let node = card.id;
     let receivers = run.nodes_where(&|other| run.view.is_cut(node, other.id)).and(others);
@@ -197,7 +204,7 @@ fn note_lag(run: &Run<'_>, facts: &mut Facts, diagnosis: &Diagnosis, card: &Node
         return;
     }
     let known = card.node.committed;
-    // A commit in the state that a run was given has no time, so at first no account finds it overdue.
+    // A scenario can start with committed entries. These have no time, so at first no account finds them overdue.
     let misses_given_commit = run.elects_by_votes() && card.up && known < slot.min(run.record.committed_before);
     if let Some(account) = lag::account_for_lag(run, &diagnosis.facts, card, slot) {
         facts.add_all(account.opening);
@@ -228,9 +235,9 @@ fn note_delay(run: &Run<'_>, facts: &mut Facts, account: &Account) -> Option<()>
     }
 
     // This account only collects the findings, and is not shown.
-    let mut setback = Account::new(account.situation, account.began, headline.clone());
-    questions::explain_failed_attempt(run, &mut setback, request);
-    facts.add_all(setback.mechanism);
+    let mut scratch = Account::new(account.situation, account.began, headline.clone());
+    questions::explain_failed_attempt(run, &mut scratch, request);
+    facts.add_all(scratch.mechanism);
     Some(())
 }
 
@@ -251,6 +258,7 @@ fn mechanism_for(finding: &Finding) -> Option<Mechanism> {
     })
 }
 
+/// If the facts show that a commit waits, notes the rule that makes it wait.
 fn note_rule_for_commit(run: &Run<'_>, facts: &mut Facts) {
     if facts.awaits_own_term_entry() {
         facts.add(cite::rule_for(run, Mechanism::OwnEpoch));

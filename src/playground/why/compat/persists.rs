@@ -5,6 +5,7 @@ use crate::playground::why::experiments::{LastingProblem, SCHEDULES, UnmetGoal};
 use crate::playground::why::{Finding, RequestName};
 use crate::protocol::{claim, reason};
 
+/// The claim that in `failing` replays of the unchanged run, a goal was not reached `within` this time.
 pub(super) fn describe_lasting_problem(LastingProblem { goal, failing, within }: LastingProblem) -> Finding {
     let outcome = match goal {
         UnmetGoal::StableLeader => reason!("unsettled"(within), "no node becomes a stable leader within {within}"),

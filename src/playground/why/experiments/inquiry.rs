@@ -15,7 +15,7 @@ use super::plan::Design;
 use super::runner::{Runner, SCHEDULES, is_majority};
 use super::search::{Suspects, TestedCause, find_combination, find_suspects, select_causes};
 use super::trial::TrialRun;
-use crate::playground::why::mechanisms::progress::not_member;
+use crate::playground::why::mechanisms::progress::find_non_member;
 use crate::playground::why::request_log::Stamp;
 use crate::playground::why::subject::Situation;
 use crate::types::Time;
@@ -241,7 +241,7 @@ impl<'a> Inquiry<'a> {
             && let Some(leader) = present.leader().map(|leader| leader.node)
             && !causes.iter().any(is_repair)
         {
-            let is_outsider = not_member(self.designer.run, node).is_some();
+            let is_outsider = find_non_member(self.designer.run, node).is_some();
             let remedy = if is_outsider { Remedy::Add { leader, node } } else { Remedy::Rejoin { leader, node } };
             advice.extend(remedy.test(forward, None));
         }

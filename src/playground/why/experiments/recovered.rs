@@ -42,8 +42,7 @@ impl Designer<'_> {
         // A cluster is most likely to be at rest just before someone disturbs it again.
         let is_disturbance = |index: &usize| *index == end || record.steps[*index].is_intervention;
         let mut disturbances = (takeover + 1..=end).rev().filter(is_disturbance).take(MAX_LOOKS);
-        let was_in_sync_before =
-            |index: &usize| self.run.view_before(*index, None).is_some_and(|view| is_in_sync(&view));
+        let was_in_sync_before = |index: &usize| self.run.view_before(*index).is_some_and(|view| is_in_sync(&view));
         let disturbance = disturbances.find(was_in_sync_before)?;
         Some(record.steps[disturbance].number - 1)
     }

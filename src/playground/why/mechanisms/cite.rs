@@ -13,8 +13,15 @@ pub(crate) fn main_quotes(run: &Run<'_>, index: StepIndex, of: Option<Process>) 
     step.main_events(of).map(|event| Finding::quote(step, event)).collect()
 }
 
-pub(crate) fn note_step(run: &Run<'_>, facts: &mut Facts, index: StepIndex, of: Option<Process>) {
-    facts.add_all(main_quotes(run, index, of));
+/// Quotes the most important events of a step as facts, and cites the step.
+pub(crate) fn note_events(run: &Run<'_>, facts: &mut Facts, index: StepIndex) {
+    facts.add_all(main_quotes(run, index, None));
+    facts.cite([index]);
+}
+
+/// Like [`note_events`], but without the events at other processes than this one.
+pub(crate) fn note_events_at(run: &Run<'_>, facts: &mut Facts, index: StepIndex, process: Process) {
+    facts.add_all(main_quotes(run, index, Some(process)));
     facts.cite([index]);
 }
 
@@ -30,7 +37,7 @@ pub(crate) fn quote_step(run: &Run<'_>, account: &mut Account, index: StepIndex)
     account.add_and_cite(index, main_quotes(run, index, None).into_iter().next());
 }
 
-/// Quotes the last event of a kind in these steps, and cites its step.
+/// Adds the last event of a kind in these steps to an account, and cites its step. `None` if there is no such event.
 pub(crate) fn quote_last_event(
     run: &Run<'_>,
     account: &mut Account,
@@ -51,14 +58,19 @@ pub(crate) fn rule_for(run: &Run<'_>, mechanism: Mechanism) -> Option<Finding> {
     if is_unsafe && !holds_in_unsafe_runs(mechanism) {
         return None;
     }
-    let own = run.source.claims(Topic::Rule(mechanism)).list.pop();
-    let (point, statement) =
-        own.or_else(|| Claims::of_rule(mechanism, run.words.protocol, common_rule(mechanism)).list.pop())?;
+    let protocol_rule = run.source.claims(Topic::Rule(mechanism)).list.pop();
+    let fallback = || Claims::of_rule(mechanism, run.words.protocol, common_rule(mechanism)).list.pop();
+    let (point, statement) = protocol_rule.or_else(fallback)?;
     Some(Finding::Stated(point, statement))
 }
 
-/// Explains the first of these rules that [holds](rule_for).
-pub(crate) fn add_rule(run: &Run<'_>, account: &mut Account, mechanisms: &[Mechanism]) {
+/// Adds the general rule for a mechanism to an account, if it [holds](rule_for).
+pub(crate) fn add_rule(run: &Run<'_>, account: &mut Account, mechanism: Mechanism) {
+    account.add(rule_for(run, mechanism));
+}
+
+/// Adds the first of these rules that [holds](rule_for).
+pub(crate) fn add_first_rule(run: &Run<'_>, account: &mut Account, mechanisms: &[Mechanism]) {
     account.add(mechanisms.iter().find_map(|mechanism| rule_for(run, *mechanism)));
 }
 

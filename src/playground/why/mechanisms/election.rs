@@ -13,7 +13,8 @@ use crate::protocol::Point;
 use crate::protocol::view::{MessageKind, Slot};
 use crate::types::NodeSet;
 
-/// Explains from the end of the leader before up to the votes with which a node has `win`.
+/// Adds the whole history of a win to an account: how the previous leader was lost, which elections failed, and who
+/// voted for the winner.
 pub(crate) fn explain_election(run: &Run<'_>, account: &mut Account, win: &ElectionEvent) {
     let tenure = run.record.tenure_before(win);
     let since = tenure.as_ref().map_or(0, |tenure| tenure.steps.start);
@@ -32,8 +33,10 @@ pub(crate) fn explain_election(run: &Run<'_>, account: &mut Account, win: &Elect
     account.add(rule);
 }
 
-/// The same without ordinary timeouts and general rules, for an election that is only one part of the story.
+/// Like [`explain_election`], but without ordinary timeouts and general rules. Use it where an election is only one
+/// part of the account.
 pub(crate) fn explain_election_briefly(run: &Run<'_>, account: &mut Account, win: &ElectionEvent) {
+    // A scratch account collects the full explanation, so that it can be filtered.
     let mut whole = Account::new(account.situation, account.began, account.opening[0].clone());
     explain_election(run, &mut whole, win);
 
@@ -50,8 +53,9 @@ pub(crate) fn explain_election_briefly(run: &Run<'_>, account: &mut Account, win
     account.cite([win.step]);
 }
 
-/// Explains the elections that some nodes started in a leader's term, up to the one that was `win` or else the present:
-/// how the first began, what it did to that leader, and why they failed. Returns the rule that this needs.
+/// Explains the elections that these nodes started during a leader's tenure, up to the `win` or else the present: how
+/// the first began, what it did to that leader, and why they failed. Returns the general rule behind the first one, for
+/// the caller to add at the end of the account.
 pub(crate) fn explain_campaigns(
     run: &Run<'_>,
     account: &mut Account,
@@ -63,17 +67,19 @@ pub(crate) fn explain_campaigns(
     let first = timeouts::first_threatening_election(run, nodes, during.clone());
     let rule = timeouts::explain_timeout(run, account, tenure, first.map(|start| run.record.trigger_of(start)));
 
-    // A leader steps down as soon as it hears of an election, whatever comes of that.
-    let end = tenure.and_then(|tenure| run.record.step_ending(tenure));
-    let second =
-        run.record.election_starts(nodes, during.clone()).find(|start| Some(start.epoch) > first.map(|it| it.epoch));
-    let is_ended_by_first = second.is_none_or(|second| end < Some(second.step));
-    if is_ended_by_first {
-        timeouts::explain_step_down(run, account, end);
+    // A leader steps down as soon as it hears of an election, whatever comes of that. To keep the order of events, this
+    // comes before the lost terms if it happened in the first of them.
+    let step_down = tenure.and_then(|tenure| run.record.step_ending(tenure));
+    let first_epoch = first.map(|start| start.epoch);
+    let second = run.record.election_starts(nodes, during.clone()).find(|start| Some(start.epoch) > first_epoch);
+    let is_deposed_by_first = second.is_none_or(|second| step_down < Some(second.step));
+    if is_deposed_by_first {
+        timeouts::explain_step_down(run, account, step_down);
     }
     lost_terms::explain_lost_terms(run, account, nodes, during.clone(), win);
     other_protocols::explain_leader_rotation(run, account, during, win);
-    timeouts::explain_step_down(run, account, end);
+    // The account ignores this if it has it already.
+    timeouts::explain_step_down(run, account, step_down);
     rule
 }
 
@@ -91,9 +97,10 @@ pub(crate) fn describe_win(run: &Run<'_>, win: &ElectionEvent) -> Option<Finding
     cite::main_quotes(run, win.step, Some(win.node.into())).into_iter().next()
 }
 
-/// Who voted for a node, and whether it had an entry when it won.
+/// The finding that says who voted for a winner, and whether it had `entry` then. `None` if nobody voted, or if the
+/// winner had compacted that slot.
 pub(crate) fn describe_win_with_entry(run: &Run<'_>, win: &ElectionEvent, entry: &Slot) -> Option<Finding> {
-    let view = run.view_after(win.step, Some(entry.index))?;
+    let view = run.view_of_slot_after(win.step, entry.index)?;
     let state = &view.card(win.node).node;
     if win.is_imposed || state.first_slot > entry.index {
         return None;
@@ -114,7 +121,7 @@ pub(crate) fn explain_failed_transfer(run: &Run<'_>, account: &mut Account, duri
     let EventData::TransferAborted { target } = event.data else { return None };
     let leader = event.node()?;
     let (started, _) = run.record.last_event_of(leader, kind!(TransferStarted), aborted)?;
-    let view = run.view_after(aborted, None)?;
+    let view = run.view_after(aborted)?;
     // The target can have won without the leader hearing of it.
     if view.nodes.get(target.index())?.is_leader() {
         return None;
@@ -139,7 +146,7 @@ pub(crate) fn explain_failed_transfer(run: &Run<'_>, account: &mut Account, duri
     Some(())
 }
 
-/// The user's command to hand over the leadership, if it has set off the election that was `win`.
+/// The step in which the user told a leader to hand over, if that has led to this win.
 pub(crate) fn find_transfer_command(run: &Run<'_>, win: &ElectionEvent) -> Option<StepIndex> {
     let record = run.record;
     let start = record
@@ -149,11 +156,13 @@ pub(crate) fn find_transfer_command(run: &Run<'_>, win: &ElectionEvent) -> Optio
     run.step(index).is_intervention.then_some(index)
 }
 
-/// The forced election, the pause or the cut with which the replacement of a running leader began.
+/// The step with which the replacement of a running leader began, if that was a forced election, a pause or a cut link.
 pub(crate) fn find_disturbance(run: &Run<'_>, win: &ElectionEvent) -> Option<StepIndex> {
     let tenure = run.record.tenure_before(win)?;
     let trigger = timeouts::first_trigger(run, win)?;
-    if run.record.step_ending(&tenure).is_some_and(|end| end < trigger.step) || trigger.step < tenure.steps.start {
+    let had_stopped_leading = run.record.step_ending(&tenure).is_some_and(|end| end < trigger.step);
+    let was_not_leading_yet = trigger.step < tenure.steps.start;
+    if had_stopped_leading || was_not_leading_yet {
         return None;
     }
     if run.step(trigger.step).is_intervention {

@@ -3,12 +3,12 @@
 
 use crate::playground::view::MessageCard;
 use crate::playground::why::{Facts, Finding, LinkFault, Run, StepIndex, StepRecord};
-use crate::protocol::view::Shape;
 use crate::protocol::{Awaited, Claims, Topic};
 use crate::rng::Ratio;
 use crate::types::{MessageId, NodeId, NodeSet, Process};
 
-/// Notes what the protocol says, and what keeps the node that it names as waiting from hearing the others.
+/// Notes the protocol's claims. If they say that a node is waiting for others, also notes what keeps it from hearing
+/// them.
 pub(crate) fn note_claims(run: &Run<'_>, facts: &mut Facts, claims: Claims) {
     let Claims { waiting, waiting_for, awaited, .. } = claims;
     facts.add_statements(claims);
@@ -18,7 +18,8 @@ pub(crate) fn note_claims(run: &Run<'_>, facts: &mut Facts, claims: Claims) {
     }
 }
 
-/// Notes why a node has not heard from the nodes that it waits for.
+/// Notes why a node has not heard from the `others` that it waits for: they are unreachable, have lost their data or
+/// are writing to disk, or the `awaited` message is in flight or was lost.
 pub(crate) fn note_obstacles(
     run: &Run<'_>,
     facts: &mut Facts,
@@ -49,7 +50,7 @@ pub(crate) fn awaited_message<'a>(
     other: NodeId,
     awaited: Awaited,
 ) -> Option<&'a MessageCard> {
-    let is_question = |card: &MessageCard| !card.reply && (card.from, card.to) == (waiting.into(), other.into());
+    let is_request = |card: &MessageCard| !card.reply && (card.from, card.to) == (waiting.into(), other.into());
     let is_reply = |card: &MessageCard| card.reply && (card.from, card.to) == (other.into(), waiting.into());
     let mut messages = run.view.messages.iter().filter(|card| card.lost.is_none());
 
@@ -57,16 +58,16 @@ pub(crate) fn awaited_message<'a>(
         Awaited::Support => {
             // Messages from before the timer was last started belong to an earlier election.
             let begun = run.node(waiting).timers.iter().find(|timer| Some(timer.name) == run.words.main_timer)?.started;
-            let mut current = messages.filter(|card| card.shape == Shape::Triangle && card.sent >= begun);
-            current.find(|card| is_question(card) || is_reply(card))
+            let mut current = messages.filter(|card| card.is_about_election() && card.sent >= begun);
+            current.find(|card| is_request(card) || is_reply(card))
         }
         Awaited::LogUpTo(slot) if run.node(other).node.last_slot < slot => {
-            messages.find(|card| matches!(card.shape, Shape::Square | Shape::Block) && is_question(card))
+            messages.find(|card| card.carries_log() && is_request(card))
         }
         Awaited::LogUpTo(slot) => {
             // The other node has the slot, but only a reply that it has sent since can acknowledge it.
             let stored = run.step(run.record.arrival_of_slot(other, slot)?).at;
-            messages.find(|card| card.shape == Shape::Square && is_reply(card) && card.sent >= stored)
+            messages.find(|card| card.is_about_entries() && is_reply(card) && card.sent >= stored)
         }
     }
 }
@@ -100,7 +101,7 @@ pub(crate) fn note_stopped(run: &Run<'_>, facts: &mut Facts, nodes: NodeSet) {
 
 /// Notes which of these nodes wait for their disks.
 pub(crate) fn note_writing(run: &Run<'_>, facts: &mut Facts, nodes: NodeSet) {
-    facts.add(run.nodes_where(&|card| card.unflushed > 0).and(nodes).nonempty().map(Finding::Writing));
+    facts.add(run.nodes_where(&|card| card.is_writing()).and(nodes).nonempty().map(Finding::Writing));
 }
 
 /// Notes that a message is on its way, and what keeps it from being read.
@@ -118,8 +119,9 @@ pub(crate) fn note_loss(run: &Run<'_>, facts: &mut Facts, id: MessageId) {
     note_blocked(run, facts, id);
 }
 
-/// A message was lost in the step `index`.
+/// The finding that a message was lost in the step `index`.
 pub(crate) fn describe_lost_message(run: &Run<'_>, id: MessageId, index: StepIndex) -> Finding {
+    // A duplicate was never sent, so its type is that of the original.
     let original = MessageId { copy: 0, ..id };
     let message = run.record.steps[..=index].iter().rev().find_map(|step| step.type_of_sent(original));
     Finding::MessageLost { id, message: message.unwrap_or("message"), at: run.step(index).at }
@@ -132,19 +134,27 @@ fn note_blocked(run: &Run<'_>, facts: &mut Facts, MessageId { from, to, .. }: Me
 
 // ---------------------------------------------------------------------------------------------------- links
 
-/// Each link between two nodes, with its loss.
-fn link_losses(run: &Run<'_>) -> Vec<(NodeId, NodeId, Ratio)> {
+/// One direction of a link between two nodes, with the share of its messages that it loses at random.
+#[derive(Clone, Copy, PartialEq)]
+struct LinkLoss {
+    from: NodeId,
+    to: NodeId,
+    loss: Ratio,
+}
+
+/// The loss of each link between two nodes.
+fn link_losses(run: &Run<'_>) -> Vec<LinkLoss> {
     let mut losses = Vec::new();
     for from in run.all_nodes().iter() {
         for to in run.all_nodes().without(from).iter() {
-            losses.push((from, to, run.view.loss(from.into(), to.into())));
+            losses.push(LinkLoss { from, to, loss: run.view.loss(from.into(), to.into()) });
         }
     }
     losses
 }
 
 pub(crate) fn has_lossy_link(run: &Run<'_>) -> bool {
-    link_losses(run).iter().any(|(_, _, loss)| *loss != Ratio::NEVER)
+    link_losses(run).iter().any(|link| link.loss != Ratio::NEVER)
 }
 
 /// Cites the step that gave a link this fault.
@@ -152,6 +162,7 @@ fn cite_fault(run: &Run<'_>, facts: &mut Facts, from: Process, to: Process, faul
     facts.cite(run.record.last_link_fault(from, to, fault, run.end()));
 }
 
+/// Notes if the link in this direction is cut or loses messages, and cites the step that caused that.
 pub(crate) fn note_link(run: &Run<'_>, facts: &mut Facts, from: Process, to: Process) {
     let loss = run.view.loss(from, to);
     if run.view.is_cut(from, to) {
@@ -167,15 +178,21 @@ pub(crate) fn note_all_lossy_links(run: &Run<'_>, facts: &mut Facts) {
     note_lossy_links(run, facts, &|_, _| true);
 }
 
+/// Notes which links lose messages, among those whose sender and receiver `matches` accepts. If all links of the
+/// network have the same loss, one finding stands for them all.
 fn note_lossy_links(run: &Run<'_>, facts: &mut Facts, matches: &dyn Fn(NodeId, NodeId) -> bool) {
     let mut links = link_losses(run);
-    let is_uniform = links.windows(2).all(|pair| pair[0].2 == pair[1].2);
-    links.retain(|&(from, to, loss)| loss != Ratio::NEVER && matches(from, to));
-    for &(node, to, loss) in &links {
-        // Links from one node with the same loss all produce the same finding.
-        let nodes = run.nodes_where(&|card| links.contains(&(node, card.id, loss)));
-        facts.add(if is_uniform { Finding::NetworkLossy(loss) } else { Finding::LinksLossy { node, nodes, loss } });
-        cite_fault(run, facts, node.into(), to.into(), LinkFault::Loss);
+    let is_uniform = links.windows(2).all(|pair| pair[0].loss == pair[1].loss);
+    links.retain(|link| link.loss != Ratio::NEVER && matches(link.from, link.to));
+    for &LinkLoss { from, to, loss } in &links {
+        // Links from one node with the same loss all produce the same finding, which is kept once.
+        let nodes = run.nodes_where(&|card| links.contains(&LinkLoss { from, to: card.id, loss }));
+        facts.add(if is_uniform {
+            Finding::NetworkLossy(loss)
+        } else {
+            Finding::LinksLossy { node: from, nodes, loss }
+        });
+        cite_fault(run, facts, from.into(), to.into(), LinkFault::Loss);
     }
 }
 
@@ -208,9 +225,10 @@ pub(crate) fn note_links_between(run: &Run<'_>, facts: &mut Facts, node: NodeId,
 
 // ---------------------------------------------------------------------------------------------------- assumptions
 
-/// An answer names no more breaches than this.
+/// An answer names no more broken assumptions than this.
 const MAX_NAMED: usize = 3;
 
+/// Notes the first few settings and faults that break the protocol's assumptions, and that its guarantees are void.
 pub(crate) fn note_broken_assumptions(run: &Run<'_>, facts: &mut Facts) {
     for assumption in run.broken_assumptions().iter().take(MAX_NAMED) {
         match assumption {

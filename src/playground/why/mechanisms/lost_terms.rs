@@ -1,4 +1,7 @@
-//! Explains why terms had no winner, from the votes that were granted and refused in them.
+//! Explains why Raft terms had no winner, from the votes that were granted and refused in them.
+//!
+//! A campaign is one node's election in one term. Consecutive terms that were lost for the same reason form a series,
+//! which gets one sentence.
 
 use std::ops::Range;
 use std::rc::Rc;
@@ -8,7 +11,6 @@ use crate::playground::timeline::RefusalReason;
 use crate::playground::view::DetailedView;
 use crate::playground::why::finding::{LostTerms, TermFailure};
 use crate::playground::why::{Account, ElectionEvent, Finding, Run, StepIndex, kind};
-use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, Point};
 use crate::types::{NodeId, NodeSet};
 
@@ -24,14 +26,34 @@ struct Campaign {
 }
 
 impl Campaign {
+    /// Whether any voter has refused it because of its log.
+    fn has_log_refusal(&self) -> bool {
+        !self.newer_logs.is_empty()
+    }
+
+    /// Whether the candidate reached no majority, both at the start and at the end. A repair can come in between.
+    fn lacked_majority(&self, run: &Run<'_>) -> bool {
+        let lacked_it_at =
+            |step| faults_view_at(run, step).is_some_and(|view| reach::find_minority(&view, self.start.node).is_some());
+        lacked_it_at(self.start.step) && lacked_it_at(self.end)
+    }
+
+    /// Whether so many voters have refused it for its log that it would have lost even with all other votes.
+    fn is_outvoted(&self, run: &Run<'_>) -> bool {
+        let others = run.all_nodes().minus(self.newer_logs);
+        let are_too_few = |view: Rc<DetailedView>| view.unmet_quorum(self.start.node, others).is_some();
+        self.has_log_refusal() && faults_view_at(run, self.start.step).is_some_and(are_too_few)
+    }
+
     /// Whether so many voters have refused it for its log that the others whom it reaches in this view are too few.
     fn is_rejected_for_log(&self, view: &DetailedView) -> bool {
         let others = view.reachable_from(self.start.node).minus(self.newer_logs);
-        view.unmet_quorum(self.start.node, others).is_some() && !self.newer_logs.is_empty()
+        view.unmet_quorum(self.start.node, others).is_some() && self.has_log_refusal()
     }
 }
 
-/// Explains the terms that some nodes started in these steps without a winner, before the one that was `win`.
+/// Explains the terms without a winner that these nodes started in these steps, before the `win` if there is one. If
+/// they ended with a split vote, it also explains what has broken the tie, or can break it.
 pub(crate) fn explain_lost_terms(
     run: &Run<'_>,
     account: &mut Account,
@@ -43,14 +65,14 @@ pub(crate) fn explain_lost_terms(
         return;
     }
     let campaigns = collect_campaigns(run, nodes, during.clone());
-    let end = win.map_or_else(|| first_open_term(run, &campaigns), |win| win.epoch);
-    let series = group_lost_terms(run, &campaigns, end);
+    let end_term = win.map_or_else(|| first_open_term(run, &campaigns), |win| win.epoch);
+    let series = group_lost_terms(run, &campaigns, end_term);
 
+    // The user may have provoked the first split vote, by aligning timers or forcing timeouts.
     if let Some(split) = series.iter().find(|terms| terms.failure == TermFailure::Split) {
         cite::quote_last_event(run, account, kind!(TimersAligned), during.start..split.step);
-        for start in
-            run.record.election_starts(split.candidates, during.clone()).filter(|start| start.epoch == split.first)
-        {
+        let starts = run.record.election_starts(split.candidates, during.clone());
+        for start in starts.filter(|start| start.epoch == split.first) {
             account.add(timeouts::find_forced_timeout(run, start.step));
         }
     }
@@ -64,26 +86,31 @@ pub(crate) fn explain_lost_terms(
         }
     }
 
-    let Some(last) = series.last().filter(|terms| terms.failure == TermFailure::Split && old_log.is_none()) else {
+    // If some candidates' logs were too old, it was not chance that decided.
+    let Some(last) = series.last() else { return };
+    if last.failure != TermFailure::Split || old_log.is_some() {
         return;
-    };
+    }
     account.cite([last.step]);
-    if let Some(timing) = timing::find_timing_problems(run).first_statement(&[Point::TimeoutsTooSimilar]) {
+    if let Some(timing) = timing::find_timing_problems(run).statement(Point::TimeoutsTooSimilar) {
         account.add(timing);
     } else if let Some(start) = win.and_then(|win| find_tie_breaker(run, win, during)) {
         account.add_and_cite(start.step, Finding::TieBroken { node: start.node, term: start.epoch, at: start.at });
     } else {
-        cite::add_rule(run, account, &[Mechanism::SplitVote]);
+        cite::add_rule(run, account, Mechanism::SplitVote);
     }
 }
 
-/// The latest election may only need more time, unless voters have turned its candidates down.
+/// The first term that can still get a winner. The latest election may only need more time, unless voters have rejected
+/// all its candidates for their logs.
 fn first_open_term(run: &Run<'_>, campaigns: &[Campaign]) -> u64 {
     let latest = campaigns.iter().map(|campaign| campaign.start.epoch).max().unwrap_or(0);
     let mut open = campaigns.iter().filter(|campaign| campaign.start.epoch == latest);
     if open.all(|campaign| campaign.is_rejected_for_log(run.view)) { latest + 1 } else { latest }
 }
 
+/// Adds a series of lost terms to an account, and its background: why a candidate's log was behind, or which repair
+/// gave the later winner a majority.
 fn explain_term_series(run: &Run<'_>, account: &mut Account, terms: LostTerms, win: Option<&ElectionEvent>) {
     account.add(Finding::TermsLost(terms));
     match (terms.failure, terms.candidates.iter().next(), win) {
@@ -92,13 +119,13 @@ fn explain_term_series(run: &Run<'_>, account: &mut Account, terms: LostTerms, w
             if !terms.lacked_majority_throughout {
                 missed_entries::explain_first_missed_commit(run, account, candidate, terms.step);
             }
-            let has_better_candidate = terms.newer_logs.iter().any(|id| run.node(id).node.mark == RoleMark::Seeking);
+            let has_better_candidate = terms.newer_logs.iter().any(|id| run.node(id).is_candidate());
             if win.is_none() && !has_better_candidate {
                 let timeout = progress::next_timeout(run, terms.newer_logs);
                 account.add(timeout.map(|(due, node)| Finding::TimerRunning { node, due }));
             }
         }
-        // If the old leader is still there, the sentence in which it steps down tells of the repair.
+        // If the old leader is still there, the sentence in which it steps down mentions the repair.
         (TermFailure::NoMajority, _, Some(win)) if !run.step(terms.step).has_leader => {
             reach::explain_regained_majority(run, account, win.node, terms.step..win.step);
         }
@@ -117,7 +144,8 @@ pub(crate) fn explain_choice_of_winner(run: &Run<'_>, account: &mut Account, win
     account.add(timeouts::find_forced_timeout(run, timeouts::first_trigger(run, win)?.step));
     let campaigns = collect_campaigns(run, timeouts::possible_rivals(run, win), run.record.tenure_before(win)?.steps);
     let series = group_lost_terms(run, &campaigns, win.epoch);
-    explain_term_series(run, account, *series.iter().rfind(|terms| terms.failure == TermFailure::OldLog)?, Some(win));
+    let lost_for_log = series.iter().rfind(|terms| terms.failure == TermFailure::OldLog)?;
+    explain_term_series(run, account, *lost_for_log, Some(win));
     Some(())
 }
 
@@ -125,7 +153,7 @@ pub(crate) fn explain_choice_of_winner(run: &Run<'_>, account: &mut Account, win
 fn collect_campaigns(run: &Run<'_>, nodes: NodeSet, during: Range<StepIndex>) -> Vec<Campaign> {
     let record = run.record;
     let new_campaign = |start: &ElectionEvent| {
-        let next = record.first_start(start.node, start.step + 1..during.end);
+        let next = record.first_election_start(start.node, start.step + 1..during.end);
         let end = next.map_or(during.end - 1, |next| next.step);
         Campaign { start: *start, end, has_rival: false, newer_logs: NodeSet::EMPTY }
     };
@@ -145,7 +173,7 @@ fn collect_campaigns(run: &Run<'_>, nodes: NodeSet, during: Range<StepIndex>) ->
     campaigns
 }
 
-/// The terms of these campaigns that are lower than `end` and had no winner.
+/// The terms of these campaigns that are lower than `end` and had no winner, merged into series.
 fn group_lost_terms(run: &Run<'_>, campaigns: &[Campaign], end: u64) -> Vec<LostTerms> {
     let has_winner = |term| run.record.wins().any(|win| win.epoch == term);
     let mut terms: Vec<u64> = campaigns.iter().map(|campaign| campaign.start.epoch).collect();
@@ -170,49 +198,47 @@ fn group_lost_terms(run: &Run<'_>, campaigns: &[Campaign], end: u64) -> Vec<Lost
     series
 }
 
-/// Refusals and splits name who took part, so they form a series only with the same candidates.
+/// Whether the lost term `next` can share a sentence with the series before it.
 fn continues_series(earlier: &LostTerms, next: &LostTerms) -> bool {
-    let names_parties = matches!(earlier.failure, TermFailure::OldLog | TermFailure::Split);
+    if earlier.failure != next.failure || earlier.last + 1 != next.first {
+        return false;
+    }
+    // The sentences about refusals and splits must hold for each node that they name.
+    let has_same_candidates = earlier.candidates == next.candidates;
     let has_common_refuser = !earlier.newer_logs.and(next.newer_logs).is_empty();
-    earlier.failure == next.failure
-        && (earlier.failure != TermFailure::OldLog || has_common_refuser)
-        && earlier.last + 1 == next.first
-        && (!names_parties || earlier.candidates == next.candidates)
+    match earlier.failure {
+        TermFailure::OldLog => has_same_candidates && has_common_refuser,
+        TermFailure::Split => has_same_candidates,
+        TermFailure::NoMajority | TermFailure::Unanswered => true,
+    }
 }
 
+/// Decides why none of the campaigns of a term has won it. The result is a series of this one term.
 fn classify_lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTerms {
     let step = campaigns.iter().map(|campaign| campaign.start.step).max().unwrap_or(0);
-    let lacked_majority =
-        |node, step| faults_view_at(run, step).is_some_and(|view| reach::find_minority(&view, node).is_some());
-    // A repair can come in the middle of an election.
-    let is_hopeless = |Campaign { start, end, .. }: &&Campaign| {
-        lacked_majority(start.node, start.step) && lacked_majority(start.node, *end)
-    };
-    let is_refused = |campaign: &&Campaign| !campaign.newer_logs.is_empty();
     let is_split = campaigns.len() > 1
         && campaigns.iter().any(|campaign| campaign.has_rival)
         && !campaigns.iter().any(|campaign| had_enough_votes(run, campaign));
     // With rivals, refusals are to blame only if a candidate would have lost even without those rivals.
-    let has_lost_for_log = |campaign: &&Campaign| match is_split {
-        true => faults_view_at(run, campaign.start.step).is_some_and(|view| campaign.is_rejected_for_log(&view)),
-        false => is_refused(campaign),
+    let has_lost_for_log = |campaign: &Campaign| {
+        if is_split {
+            faults_view_at(run, campaign.start.step).is_some_and(|view| campaign.is_rejected_for_log(&view))
+        } else {
+            campaign.has_log_refusal()
+        }
     };
 
-    // Links are not to blame if a candidate would have lost even with the answers of all voters.
-    let is_outvoted = |campaign: &&Campaign| {
-        let others = run.all_nodes().minus(campaign.newer_logs);
-        let is_unmet = |view: Rc<DetailedView>| view.unmet_quorum(campaign.start.node, others).is_some();
-        is_refused(campaign) && faults_view_at(run, campaign.start.step).is_some_and(is_unmet)
-    };
-
-    let lacked_majority_throughout = campaigns.iter().all(is_hopeless);
+    let lacked_majority_throughout = campaigns.iter().all(|campaign| campaign.lacked_majority(run));
+    // Links are not to blame if every candidate would have lost even with the answers of all voters.
+    let are_links_to_blame = lacked_majority_throughout && !campaigns.iter().all(|campaign| campaign.is_outvoted(run));
     let mut newer_logs = NodeSet::EMPTY;
-    let failure = if lacked_majority_throughout && !campaigns.iter().all(is_outvoted) {
+    let failure = if are_links_to_blame {
         TermFailure::NoMajority
-    } else if campaigns.iter().all(|campaign| has_lost_for_log(campaign) || is_hopeless(campaign)) {
-        // The sentence must hold for each of its voters and each of its candidates.
-        campaigns.retain(is_refused);
-        newer_logs = campaigns.iter().fold(campaigns[0].newer_logs, |common, it| common.and(it.newer_logs));
+    } else if campaigns.iter().all(|campaign| has_lost_for_log(campaign) || campaign.lacked_majority(run)) {
+        // The sentence names voters that have refused each of its candidates. If there are none, it names one
+        // candidate.
+        campaigns.retain(|campaign| campaign.has_log_refusal());
+        newer_logs = campaigns.iter().fold(campaigns[0].newer_logs, |common, campaign| common.and(campaign.newer_logs));
         if newer_logs.is_empty() {
             campaigns.truncate(1);
             newer_logs = campaigns[0].newer_logs;
@@ -235,10 +261,10 @@ fn had_enough_votes(run: &Run<'_>, Campaign { start, end, .. }: &Campaign) -> bo
 }
 
 /// A view with the links and machines as they were in a step. They change only by interventions, so many elections
-/// can share one look at the past.
+/// can share one replay.
 fn faults_view_at(run: &Run<'_>, step: StepIndex) -> Option<Rc<DetailedView>> {
-    let moment = run.record.steps[..=step].iter().rposition(|it| it.is_intervention && !it.is_timer_forced);
-    run.view_after(moment.unwrap_or(step), None)
+    let moment = run.record.steps[..=step].iter().rposition(|step| step.is_intervention && !step.is_timer_forced);
+    run.view_after(moment.unwrap_or(step))
 }
 
 /// The start of the election that was won, if the winner's timer ran out by itself and before any rival's.

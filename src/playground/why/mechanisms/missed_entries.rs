@@ -9,15 +9,17 @@ use crate::types::NodeId;
 
 /// Up to which slot a node has the committed entries, whether or not it knows that they are committed.
 pub(crate) fn last_stored_commit(run: &Run<'_>, card: &NodeCard) -> u64 {
-    let last = card.node.last_slot.min(run.view.committed);
-    // Such a log can have missed_entries, or the view cannot tell which of its entries are committed.
+    let upper_bound = card.node.last_slot.min(run.view.committed);
+    // Outside Raft, a log can have gaps, or the view cannot tell which of its entries are committed.
     if !run.elects_by_votes() {
-        return if card.up { card.node.committed } else { last };
+        return if card.up { card.node.committed } else { upper_bound };
     }
-    let view = run.source.view(Some((last + 1).saturating_sub(WINDOW).max(1)));
+    // A view shows only a window of each log, so take the one that ends at the upper bound.
+    let view = run.source.view(Some((upper_bound + 1).saturating_sub(WINDOW).max(1)));
     let state = &view.card(card.id).node;
-    let shown = state.slots.iter().rfind(|entry| entry.committed).map_or(0, |entry| entry.index);
-    shown.max(state.committed).max(state.first_slot - 1)
+    let last_in_window = state.slots.iter().rfind(|entry| entry.committed).map_or(0, |entry| entry.index);
+    let last_in_snapshot = state.first_slot - 1;
+    last_in_window.max(state.committed).max(last_in_snapshot)
 }
 
 /// Explains why a node missed the commit of a slot: it was absent, or its copy was lost or slow.
@@ -25,20 +27,23 @@ pub(crate) fn explain_missed_commit(run: &Run<'_>, account: &mut Account, node: 
     let IndexChange { step: committed, node: leader, .. } = *run.record.commit_of(slot)?;
     let last_fault = |fault| run.record.last_link_fault(leader.into(), node.into(), fault, committed);
     if let Some(cut) = last_fault(LinkFault::Cut)
-        && run.view_after(committed, None)?.blocks(leader, node)
+        && run.view_after(committed)?.blocks(leader, node)
     {
         cite::quote_step(run, account, cut);
     }
-    if explain_absence(run, account, node, slot).is_some() || !run.elects_by_votes() {
+    let was_absent = explain_absence(run, account, node, slot).is_some();
+    // The other reasons depend on Raft's messages.
+    if was_absent || !run.elects_by_votes() {
         return Some(());
     }
 
-    let proposal = Proposal { leader, step: run.record.last_arrival(leader, slot, committed)? };
+    let proposal = Proposal { leader, step: run.record.arrival_of_slot_before(leader, slot, committed)? };
     if replicas::lost_copies(run, proposal).iter().any(|copy| copy.receiver == node) {
         replicas::explain_lost_copies(run, account, proposal, slot);
         return Some(());
     }
 
+    // What remains is that the user has delayed the copy, or has made its link slow.
     let delay = (proposal.step..committed).rfind(|index| run.step(*index).holds_back_message_to(node));
     let slowdown = timing::find_slow_link(run, node).and_then(|_| last_fault(LinkFault::Latency));
     cite::quote_step(run, account, delay.or(slowdown)?);
@@ -52,11 +57,12 @@ pub(crate) fn explain_first_missed_commit(
     node: NodeId,
     step: StepIndex,
 ) -> Option<()> {
-    let view = run.view_before(step, None)?;
+    let view = run.view_before(step)?;
     let missing = view.nodes.get(node.index())?.node.last_slot + 1;
     if missing <= view.committed { explain_missed_commit(run, account, node, missing) } else { None }
 }
 
+/// Why a node cannot hear a leader in this view, if it cannot.
 pub(crate) fn absence_of(view: &DetailedView, node: NodeId, leader: NodeId) -> Option<Absence> {
     match view.nodes.get(node.index())? {
         card if !card.up => Some(Absence::Down),
@@ -65,10 +71,10 @@ pub(crate) fn absence_of(view: &DetailedView, node: NodeId, leader: NodeId) -> O
     }
 }
 
-/// Explains if a node was down, paused or cut off from the leader when that committed a slot.
+/// If a node was down, paused or cut off when the leader committed a slot, explains that. Otherwise returns `None`.
 pub(crate) fn explain_absence(run: &Run<'_>, account: &mut Account, node: NodeId, slot: u64) -> Option<()> {
     let IndexChange { step, node: leader, .. } = *run.record.commit_of(slot)?;
-    let absence = absence_of(&*run.view_after(step, None)?, node, leader)?;
+    let absence = absence_of(&*run.view_after(step)?, node, leader)?;
     let follows_commit = matches!(account.mechanism.last(), Some(Finding::CommittedBy { .. }));
     let at = run.step(step).at;
     account.add_and_cite(step, Finding::MissedCommit { node, leader, slot, absence, at, follows_commit });
@@ -78,27 +84,27 @@ pub(crate) fn explain_absence(run: &Run<'_>, account: &mut Account, node: NodeId
     Some(())
 }
 
-/// Explains if a node has installed a snapshot since the step `since`, and why it needed one.
+/// If a node has installed a snapshot since the step `since`, explains why it needed one. Otherwise returns `None`.
 pub(crate) fn explain_snapshot(run: &Run<'_>, account: &mut Account, node: NodeId, since: StepIndex) -> Option<()> {
     let installed = run.record.steps_with(node, kind!(SnapshotInstalled), since..run.end()).pop()?;
     explain_first_missed_commit(run, account, node, installed);
     cite::quote_last_event(run, account, kind!(SnapshotInstalled), installed..installed + 1);
-    cite::add_rule(run, account, &[Mechanism::Snapshot]);
+    cite::add_rule(run, account, Mechanism::Snapshot);
     Some(())
 }
 
 /// Quotes the command and the entry of the last membership change that has added, promoted or removed a node.
 pub(crate) fn explain_membership_change(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
-    let concerns_node = |index: StepIndex| {
+    let changes_node = |index: StepIndex| {
         let leader = run.step(index).event(kind!(MembersChanged))?.node()?;
-        let status_in = |view: &DetailedView| {
-            let card = view.card(leader);
-            (card.voters().contains(node), card.node.learners.contains(node))
-        };
-        (status_in(&*run.view_before(index, None)?) != status_in(&*run.view_after(index, None)?)).then_some(index)
+        let before = run.view_before(index)?;
+        let after = run.view_after(index)?;
+        let is_voter = |view: &DetailedView| view.card(leader).voters().contains(node);
+        let is_learner = |view: &DetailedView| view.card(leader).node.learners.contains(node);
+        Some(is_voter(&before) != is_voter(&after) || is_learner(&before) != is_learner(&after))
     };
     let changes = (0..run.end()).rev().filter(|index| run.step(*index).has(kind!(MembersChanged)));
-    let index = changes.take(MAX_REPLAYS).find_map(concerns_node)?;
+    let index = changes.take(MAX_REPLAYS).find(|index| changes_node(*index) == Some(true))?;
     cite::quote_last_event(run, account, kind!(AdminCommandReceived), index..index + 1);
     cite::quote_last_event(run, account, kind!(MembersChanged), index..index + 1)
 }

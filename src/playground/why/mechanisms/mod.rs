@@ -3,11 +3,11 @@
 //! | files | what they find out |
 //! | --- | --- |
 //! | `cite.rs`, `timing.rs` | what the event list and the protocol say, and what is too slow |
-//! | `ideas.rs` | the occasions for what only other protocols than Raft have to say |
+//! | `other_protocols.rs` | what can happen only in other protocols than Raft |
 //! | `faults.rs` | the faults that are in force |
 //! | `progress.rs`, `reach.rs` | why no node leads or a leader commits nothing, and who reaches a majority |
-//! | `replicas.rs`, `gaps.rs` | why an entry did not get to a majority, or to one node |
-//! | `timeouts.rs`, `lost_terms.rs`, `election.rs` | what set off an election, why terms had no winner, and how a node won |
+//! | `replicas.rs`, `missed_entries.rs` | why an entry did not get to a majority, or to one node |
+//! | `timeouts.rs`, `lost_terms.rs`, `election.rs` | why an election began, why terms were lost, and who won |
 //! | `serving.rs` | how a get or a retry was answered |
 
 pub(super) mod cite;

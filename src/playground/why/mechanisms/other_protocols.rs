@@ -1,6 +1,11 @@
-//! The ideas that Raft lacks: adoption and dueling leaders, turns, blocking and aborts, and the write that wins.
+//! Finds what can happen only in other protocols than Raft:
 //!
-//! This module finds the occasion in the run. The protocol decides whether it has such an idea, and words it.
+//! - In Multi-Paxos, leaders preempt each other, and a new leader adopts the commands that acceptors report.
+//! - In Viewstamped Replication, nodes take turns to lead.
+//! - In two-phase commit, participants block, and the coordinator aborts.
+//! - Without a leader, the write with the highest timestamp wins.
+//!
+//! This module detects such a situation in the run, and then asks the protocol, which words it or says nothing.
 
 use std::ops::Range;
 
@@ -18,7 +23,7 @@ use crate::types::{NodeId, NodeSet};
 
 /// Fewer ballots are also preempted when several processes start at once, and one of them wins for good.
 const MIN_DUEL: usize = 3;
-/// Of a series of turns that have failed, only the last ones are told.
+/// Of a series of turns that have failed, only the last ones are mentioned.
 const MAX_MISSED_TURNS: u64 = 2;
 
 /// What the protocol says on a topic.
@@ -26,7 +31,8 @@ fn ask_protocol(run: &Run<'_>, topic: Topic<'_>) -> Vec<Finding> {
     Facts::from(run.source.claims(topic)).list
 }
 
-/// Puts the protocol's own reason for a lack of progress first in the mechanism.
+/// If an account is about a lack of progress, begins its mechanism with the reasons that only other protocols have:
+/// dueling leaders, or blocked nodes.
 pub(crate) fn explain_lack_of_progress(run: &Run<'_>, account: &mut Account) {
     let reasons = match account.situation {
         Situation::NoLeader | Situation::Waiting(_) => {
@@ -41,8 +47,9 @@ pub(crate) fn explain_lack_of_progress(run: &Run<'_>, account: &mut Account) {
 
 // ---------------------------------------------------------------------------------------------------- ballots
 
-/// Whether several nodes have lately been preempting each other's ballots.
+/// What the protocol says if several nodes have lately been preempting each other's ballots. Otherwise it is empty.
 fn find_dueling_leaders(run: &Run<'_>) -> Vec<Finding> {
+    // Goes back through the preemptions, until there is a long pause between two of them.
     let mut since = run.view.now;
     let mut losers = Vec::new();
     for step in run.record.steps.iter().rev() {
@@ -63,24 +70,25 @@ fn find_dueling_leaders(run: &Run<'_>) -> Vec<Finding> {
     ask_protocol(run, Topic::Duel { nodes, count: losers.len() as u64, since })
 }
 
-/// Whether the last leader to propose this entry had learned it from the promises that made it the leader.
+/// The finding that the last leader to propose this entry had adopted it from an acceptor, if it had.
 pub(crate) fn find_adoption(run: &Run<'_>, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
     let decided = run.record.commit_step(slot).unwrap_or(run.end());
 
     let proposed = run.record.steps[..decided].iter().rposition(|step| step.proposes_for(slot))?;
+    // A leader proposes what it adopts in the very step in which it wins.
     let win = run.record.wins().find(|win| win.step == proposed)?;
     find_adoption_by(run, win, entry)
 }
 
-/// Whether a new leader has taken over the command of the last slot that it found open.
+/// The finding that a new leader has adopted a command for the highest slot that it found open, if it has.
 pub(crate) fn find_last_adoption(run: &Run<'_>, win: &ElectionEvent) -> Option<Finding> {
     let slot = run.step(win.step).proposals().map(|(slot, _)| slot).max()?;
     let mut reported = win.supporters.iter().filter_map(|acceptor| accepted_at_promise(run, acceptor, win, slot));
     reported.find_map(|entry| find_adoption_by(run, win, &entry))
 }
 
-/// Whether a node proposed this entry as soon as it had `win`, because its supporters had reported it.
+/// The finding that a winner proposed this entry at once because some of its supporters had reported it, if it did.
 fn find_adoption_by(run: &Run<'_>, win: &ElectionEvent, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
 
@@ -89,20 +97,21 @@ fn find_adoption_by(run: &Run<'_>, win: &ElectionEvent, entry: &Slot) -> Option<
     }
 
     let has_reported =
-        |id: &NodeId| accepted_at_promise(run, *id, win, slot).is_some_and(|it| it.digest == entry.digest);
+        |id: &NodeId| accepted_at_promise(run, *id, win, slot).is_some_and(|accepted| accepted.digest == entry.digest);
     let from = win.supporters.iter().filter(has_reported).collect::<NodeSet>().nonempty()?;
     ask_protocol(run, Topic::Adopted { leader: win.node, slot, command: &entry.text, from }).pop()
 }
 
-/// What an acceptor had in a slot when it promised the ballot that was `win`.
+/// What an acceptor had accepted for a slot when it promised the ballot of this win.
 fn accepted_at_promise(run: &Run<'_>, acceptor: NodeId, win: &ElectionEvent, slot: u64) -> Option<Slot> {
     let start = run.record.start_of_election(win)?;
     let mut promises = run.record.steps_with(acceptor, kind!(BallotPromised), start.step..win.step).into_iter();
     let promise = promises.find(|index| run.step(*index).sender() == Some(win.node))?;
-    run.view_after(promise, Some(slot))?.card(acceptor).slot(slot).cloned()
+    run.view_of_slot_after(promise, slot)?.card(acceptor).slot(slot).cloned()
 }
 
-/// Whether a leader proposed this entry in the place of an earlier proposal, because none of its supporters had one.
+/// The finding that a leader was free to propose this entry in the place of an earlier proposal, because none of its
+/// supporters had accepted one. `None` if there was no earlier proposal.
 pub(crate) fn find_free_proposal(run: &Run<'_>, entry: &Slot) -> Option<Finding> {
     let slot = entry.index;
 
@@ -116,7 +125,7 @@ pub(crate) fn find_free_proposal(run: &Run<'_>, entry: &Slot) -> Option<Finding>
 
     // While the assumptions hold, an acceptor that has nothing at the win had nothing at its promise either.
     let win = run.record.wins().rfind(|win| win.node == leader && win.step <= proposed)?;
-    let view = run.view_after(win.step, Some(slot))?;
+    let view = run.view_of_slot_after(win.step, slot)?;
     if win.supporters.iter().any(|acceptor| view.card(acceptor).slot(slot).is_some()) {
         return None;
     }
@@ -125,33 +134,35 @@ pub(crate) fn find_free_proposal(run: &Run<'_>, entry: &Slot) -> Option<Finding>
 
 // ---------------------------------------------------------------------------------------------------- turns
 
-/// Explains whose turn it is to lead the epoch that was `win` or else the latest one, and which turns have failed in the
-/// steps since the leader before.
+/// For a protocol in which nodes take turns to lead: explains whose turn the epoch of the `win` is, or else the latest
+/// epoch, and why the turns before it have failed in these steps.
 pub(crate) fn explain_leader_rotation(
     run: &Run<'_>,
     account: &mut Account,
     during: Range<StepIndex>,
     win: Option<&ElectionEvent>,
 ) -> Option<()> {
+    // The node whose turn an epoch is, and the protocol's sentence about that.
     let turn_of = |epoch| match ask_protocol(run, Topic::Turn(epoch)).pop()? {
         turn @ Finding::Stated(Point::Turn(node), _) => Some((node, turn)),
         _ => None,
     };
-    let latest = win.map(|win| win.epoch).or(run.view.running().map(NodeCard::epoch_number).max())?;
-    let (primary, turn) = turn_of(latest)?;
-    let timeout = during.clone().find(|index| run.step(*index).is_election_timeout())?;
-    let before = run.view_before(timeout, None)?.running().map(NodeCard::epoch_number).max()?;
-    if latest <= before {
+    let latest_epoch = win.map(|win| win.epoch).or(run.view.running().map(NodeCard::epoch_number).max())?;
+    let (primary, turn) = turn_of(latest_epoch)?;
+    let first_timeout = during.clone().find(|index| run.step(*index).is_election_timeout())?;
+    let old_epoch = run.view_before(first_timeout)?.running().map(NodeCard::epoch_number).max()?;
+    if latest_epoch <= old_epoch {
         return None;
     }
 
-    let first = (before + 1).max(latest.saturating_sub(MAX_MISSED_TURNS));
-    for epoch in (first..latest).filter(|epoch| run.record.wins().all(|win| win.epoch != *epoch)) {
+    let first_mentioned = (old_epoch + 1).max(latest_epoch.saturating_sub(MAX_MISSED_TURNS));
+    let had_no_leader = |epoch: &u64| run.record.wins().all(|win| win.epoch != *epoch);
+    for epoch in (first_mentioned..latest_epoch).filter(had_no_leader) {
         let (node, _) = turn_of(epoch)?;
-        let absence = find_lasting_absence(run, node, timeout..during.end);
+        let absence = find_lasting_absence(run, node, first_timeout..during.end);
         account.add(absence.map(|absence| Finding::TurnMissed { node, epoch, absence }));
     }
-    explain_disruption_by_minority(run, account, timeout..during.end);
+    explain_disruption_by_minority(run, account, first_timeout..during.end);
     account.add(turn);
     if win.is_none() && !run.node(primary).up {
         account.add(Finding::Down(NodeSet::only(primary)));
@@ -159,15 +170,16 @@ pub(crate) fn explain_leader_rotation(
     Some(())
 }
 
-/// If only a minority had lost touch with the leader, tells why that was enough to replace it in these steps.
+/// If the account says that only a minority was cut off from the leader, explains why that was enough to replace it:
+/// once the links were healed in these steps, the minority's later epoch spread.
 fn explain_disruption_by_minority(run: &Run<'_>, account: &mut Account, during: Range<StepIndex>) {
-    let is_cut_off_minority = |told: &Finding| match told {
+    let is_cut_off_minority = |finding: &Finding| match finding {
         Finding::LeaderUnheard { silence: Silence::CutOff(nodes), .. } => 2 * nodes.len() < run.all_nodes().len(),
         _ => false,
     };
     if account.mechanism.iter().any(is_cut_off_minority) {
         cite::quote_last_event(run, account, kind!(LinksHealed), during);
-        cite::add_rule(run, account, &[Mechanism::LaterEpoch]);
+        cite::add_rule(run, account, Mechanism::LaterEpoch);
     }
 }
 
@@ -178,7 +190,7 @@ fn find_lasting_absence(run: &Run<'_>, node: NodeId, during: Range<StepIndex>) -
         card if card.paused => Some(Absence::Paused),
         _ => (2 * view.reachable_from(node).len() <= run.all_nodes().len()).then_some(Absence::CutOff),
     };
-    let absence_after = |step: StepIndex| absence_in(&*run.view_after(step, None)?);
+    let absence_after = |step: StepIndex| absence_in(&*run.view_after(step)?);
 
     let absence = absence_after(during.start)?;
     let changes: Vec<StepIndex> = during.filter(|index| run.step(*index).is_disturbance()).collect();
@@ -188,7 +200,7 @@ fn find_lasting_absence(run: &Run<'_>, node: NodeId, during: Range<StepIndex>) -
 
 // ---------------------------------------------------------------------------------------------------- transactions
 
-/// Whether any of these nodes is blocked, because it hears nothing from the node that decides.
+/// What the protocol says if any of these nodes is blocked, because it hears nothing from the node that decides.
 pub(crate) fn find_blocked_nodes(run: &Run<'_>, nodes: NodeSet) -> Vec<Finding> {
     let misses_leader = |card: &NodeCard| {
         let is_silent = |leader: NodeId| !run.node(leader).is_running() || run.view.blocks(leader, card.id);
@@ -196,11 +208,15 @@ pub(crate) fn find_blocked_nodes(run: &Run<'_>, nodes: NodeSet) -> Vec<Finding> 
             && card.node.leader.is_some_and(|leader| run.all_nodes().contains(leader) && is_silent(leader))
     };
     let mut findings = ask_protocol(run, Topic::Unreached(run.nodes_where(&misses_leader)));
-    findings.retain(|finding| matches!(finding, Finding::Stated(Point::Blocked(own), _) if !own.and(nodes).is_empty()));
+    findings.retain(|finding| match finding {
+        Finding::Stated(Point::Blocked(blocked), _) => !blocked.and(nodes).is_empty(),
+        _ => false,
+    });
     findings
 }
 
-/// Explains the last time in these steps that a leader took back an entry that `matches`.
+/// Explains the last time in these steps that a coordinator aborted, and so removed an entry that `matches` from its
+/// log.
 pub(crate) fn explain_abort(
     run: &Run<'_>,
     account: &mut Account,
@@ -211,13 +227,15 @@ pub(crate) fn explain_abort(
     if run.has_epochs() {
         return;
     }
-    let removals = run.record.last_slots.iter().rev().filter(|it| it.to < it.from && during.contains(&it.step));
+    let changes = run.record.last_slots.iter().rev();
+    let removals = changes.filter(|change| change.to < change.from && during.contains(&change.step));
     if let Some((step, abort)) = removals.take(MAX_REPLAYS).find_map(|removal| find_abort(run, removal, matches)) {
         account.add_and_cite(step, abort);
     }
 }
 
-/// Whether a node's log got shorter because of an abort, and the step of that abort.
+/// If a node's log got shorter because it aborted an entry that `matches`, the step of that decision and the protocol's
+/// sentence about it. A coordinator aborts when it restarts or times out.
 fn find_abort(run: &Run<'_>, removal: &IndexChange, matches: &dyn Fn(&Slot) -> bool) -> Option<(StepIndex, Finding)> {
     let IndexChange { step, node, from: slot, .. } = *removal;
     // The record shows no log for a node that is down, so what a crash has cost becomes clear only at the restart.
@@ -230,9 +248,9 @@ fn find_abort(run: &Run<'_>, removal: &IndexChange, matches: &dyn Fn(&Slot) -> b
         return None;
     };
 
-    let before = run.view_before(step, Some(slot))?;
+    let before = run.view_of_slot_before(step, slot)?;
     let entry = before.card(node).slot(slot).filter(|entry| matches(entry) && !entry.committed)?;
-    let is_gone = run.view_after(decided, None)?.card(node).node.last_slot < slot;
+    let is_gone = run.view_after(decided)?.card(node).node.last_slot < slot;
     if !is_gone {
         return None;
     }
@@ -242,14 +260,16 @@ fn find_abort(run: &Run<'_>, removal: &IndexChange, matches: &dyn Fn(&Slot) -> b
 
 // ---------------------------------------------------------------------------------------------------- timestamps
 
-/// For a write, which one has won over it. For a get, why its result has won over one of the last two writes.
+/// In a store in which the last write wins: for a write, finds the one that has won over it. For a get, finds why its
+/// result has won over one of the last two writes.
 pub(crate) fn find_write_conflict(run: &Run<'_>, request: &LoggedRequest) -> Option<Finding> {
     let Command::Get { key } = &request.request.command else { return find_winning_write(run, request, None) };
     let earlier = run.record.requests.writes_of(key).rev().filter(|write| write.precedes(request));
     earlier.take(2).find_map(|write| find_winning_write(run, write, Some(request)))
 }
 
-/// Which write outranked this one in the copy from which a `read` was answered, or else does so in some copy now.
+/// In a store in which the highest timestamp wins, finds the write that has won over `write`: on the node that answered
+/// `read` at that time or, without a read, on any running node now.
 pub(crate) fn find_winning_write(
     run: &Run<'_>,
     write: &LoggedRequest,
@@ -261,20 +281,27 @@ pub(crate) fn find_winning_write(
     }
     let history = run.history?;
     let key = write.request.command.key()?;
-    let (node, written) = find_only_arrival(run, write)?;
-    let own = history.claims_after(written, Topic::LastWrite { node, key, rival: None })?.timestamp?;
+    // Right after it arrived, the write was the last one on its node, which gives us its timestamp.
+    let (node, write_step) = find_only_arrival(run, write)?;
+    let timestamp = history.claims_after(write_step, Topic::LastWrite { node, key, rival: None })?.timestamp?;
 
-    let topic = |node| Topic::LastWrite { node, key, rival: Some((&write.request.command, own)) };
-    let Some(read) = read else { return run.view.running().find_map(|card| ask_protocol(run, topic(card.id)).pop()) };
-    let (node, steps) = find_only_arrival(run, read)?;
-    Facts::from(history.claims_after(steps, topic(node))?).list.pop()
+    let comparison_on = |node| Topic::LastWrite { node, key, rival: Some((&write.request.command, timestamp)) };
+    match read {
+        Some(read) => {
+            let (node, read_step) = find_only_arrival(run, read)?;
+            Facts::from(history.claims_after(read_step, comparison_on(node))?).list.pop()
+        }
+        None => run.view.running().find_map(|card| ask_protocol(run, comparison_on(card.id)).pop()),
+    }
 }
 
-/// The node that got a request, and the step. `None` if it arrived several times, and so may have several timestamps.
+/// The node that got a request, and the number of that step. `None` if it arrived several times, and so may have
+/// several timestamps.
 fn find_only_arrival(run: &Run<'_>, request: &LoggedRequest) -> Option<(NodeId, u64)> {
     let mut arrivals = run.record.steps[run.record.steps_of_request(request)].iter().filter_map(|step| {
         let message = step.arrived.first().filter(|message| message.from == request.client.into())?;
         Some((message.to.node()?, step.number))
     });
-    arrivals.next().filter(|_| arrivals.next().is_none())
+    let first = arrivals.next()?;
+    arrivals.next().is_none().then_some(first)
 }

@@ -13,6 +13,7 @@ use crate::types::{NodeId, NodeSet, Time};
 /// The reasons that the protocol gives for having no leader, as far as they hold in this run.
 pub(crate) fn no_leader_reasons(run: &Run<'_>) -> Claims {
     let mut claims = run.source.claims(Topic::NoLeader);
+    // This reason relies on the protocol's guarantees.
     if !run.assumptions_hold() {
         claims.list.retain(|(point, _)| *point != Point::UncommittedChange);
     }
@@ -23,7 +24,7 @@ pub(crate) fn no_leader_reasons(run: &Run<'_>) -> Claims {
 pub(crate) fn note_no_leader(run: &Run<'_>, facts: &mut Facts) {
     let reasons = no_leader_reasons(run);
     let electable = reasons.electable;
-    // Plain notes do not say which nodes the protocol misses.
+    // A protocol that gives only plain notes does not say which nodes it misses, so all that have stopped are named.
     let is_vague = reasons.list.iter().all(|(point, _)| *point == Point::Note);
 
     facts.add_all(timing::find_timing_problems(run).list);
@@ -60,16 +61,17 @@ pub(crate) fn is_stalled(run: &Run<'_>, leader: &NodeCard) -> bool {
     if !waiting_for.is_empty() && waiting_for.iter().all(|id| run.is_unreachable(leader.id, id)) {
         return true;
     }
-    if leader.node.last_slot < next || next <= run.view.committed {
+    let has_pending_entry = next <= leader.node.last_slot && next > run.view.committed;
+    if !has_pending_entry {
         return false;
     }
     // A new leader inherits entries, whose wait under earlier leaders is not its own.
-    let since = run.record.arrival_of_slot(leader.id, next).max(became_leader(run, leader.id));
+    let since = run.record.arrival_of_slot(leader.id, next).max(last_step_electing(run, leader.id));
     since.is_none_or(|index| run.view.now.since(run.step(index).at) > run.longest_timeout())
 }
 
 /// The last step that the timeline marks as making a node the leader.
-pub(crate) fn became_leader(run: &Run<'_>, node: NodeId) -> Option<StepIndex> {
+pub(crate) fn last_step_electing(run: &Run<'_>, node: NodeId) -> Option<StepIndex> {
     let elects_it =
         |step: &StepRecord| step.event_marked_as(Landmark::Leader).is_some_and(|event| event.node() == Some(node));
     run.record.last_step_of(node.into(), run.end(), elects_it)
@@ -112,8 +114,8 @@ pub(crate) fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slo
     view.nodes.iter().find_map(|card| Some((card, card.slot(slot).filter(|entry| entry.committed)?)))
 }
 
-/// The entry of a node if another one is committed in its slot. After a violation, a node can have committed a second
-/// one.
+/// The uncommitted entry that a node has in a slot, if a different one is committed there. An entry that the node has
+/// applied does not count, which is possible after a violation.
 pub(crate) fn superseded_entry(view: &View, node: NodeId, slot: u64) -> Option<&Slot> {
     let card = view.card(node);
     let entry = card.slot(slot).filter(|entry| !entry.committed && card.node.applied < slot)?;
@@ -142,19 +144,19 @@ pub(crate) fn note_superseded(run: &Run<'_>, facts: &mut Facts, node: NodeId, en
 
 // ---------------------------------------------------------------------------------------------------- followers
 
-/// Whether a node does not follow a leader, because it is in a later epoch.
+/// The finding that a node is in a later epoch than a leader, and so does not follow it.
 pub(crate) fn find_later_epoch(card: &NodeCard, leader: &NodeCard) -> Option<Finding> {
     let is_later = leader.node.epoch.is_some() && card.epoch_number() > leader.epoch_number();
     is_later.then_some(Finding::LaterEpoch { node: card.id, leader: leader.id })
 }
 
-/// The same for the running node in the latest epoch.
+/// Like [`find_later_epoch`], for the running node in the latest epoch.
 pub(crate) fn find_node_in_later_epoch(run: &Run<'_>, leader: &NodeCard) -> Option<Finding> {
     find_later_epoch(run.view.nodes.iter().filter(|card| card.up).max_by_key(|card| card.epoch_number())?, leader)
 }
 
-/// Whether the leader does not count a node among its members.
-pub(crate) fn not_member(run: &Run<'_>, node: NodeId) -> Option<Finding> {
+/// The finding that the latest leader does not count a node among its members.
+pub(crate) fn find_non_member(run: &Run<'_>, node: NodeId) -> Option<Finding> {
     let leader = run.latest_leader().filter(|leader| leader.id != node)?;
     let is_outsider = run.words.can_add_nodes && !leader.members().contains(node);
     is_outsider.then_some(Finding::NotMember { node, leader: leader.id })
@@ -176,6 +178,6 @@ pub(crate) fn note_snapshots(run: &Run<'_>, facts: &mut Facts, node: NodeId) {
         facts.add(Finding::SnapshotsOnly { node, count: installs.len() as u64, since: run.step(earliest).at });
     }
     if let Some(&latest) = installs.last() {
-        cite::note_step(run, facts, latest, Some(node.into()));
+        cite::note_events_at(run, facts, latest, node.into());
     }
 }

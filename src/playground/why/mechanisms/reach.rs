@@ -8,34 +8,38 @@ use crate::playground::why::{Account, Facts, Finding, MAX_REPLAYS, Minority, Run
 use crate::protocol::Point;
 use crate::types::{NodeId, NodeSet};
 
-/// `None` if the node reaches its quorums, has none, or does not run.
+/// Whom a node reaches in this view, if those are too few for one of its quorums. `None` if it reaches its quorums, has
+/// none, or does not run.
 pub(crate) fn find_minority(view: &DetailedView, node: NodeId) -> Option<Minority> {
-    let partners = view.reachable_from(node);
-    if !partners.contains(node) {
+    let reachable = view.reachable_from(node);
+    let is_running = reachable.contains(node);
+    if !is_running {
         return None;
     }
-    let quorum = view.unmet_quorum(node, partners).filter(|quorum| !quorum.voters.is_empty())?;
+    let quorum = view.unmet_quorum(node, reachable).filter(|quorum| !quorum.voters.is_empty())?;
     let is_joint = view.details[node.index()].quorums.len() > 1;
     let is_one_way = |other: NodeId| view.blocks(node, other) != view.blocks(other, node);
     let has_one_way_link = view.running().any(|card| quorum.voters.contains(card.id) && is_one_way(card.id));
-    Some(Minority { node, reached: partners.and(quorum.voters), quorum, is_joint, has_one_way_link, at: None })
+    Some(Minority { node, reached: reachable.and(quorum.voters), quorum, is_joint, has_one_way_link, at: None })
 }
 
-/// The same if the node leads in this view.
+/// Like [`find_minority`], but only if the node leads in this view.
 pub(crate) fn find_leader_minority(view: &DetailedView, node: NodeId) -> Option<Minority> {
-    find_minority(view, node).filter(|_| view.card(node).is_leader())
+    let minority = find_minority(view, node)?;
+    view.card(node).is_leader().then_some(minority)
 }
 
 /// The first moment in these steps at which a node led without a majority.
 pub(crate) fn find_past_minority(run: &Run<'_>, leader: NodeId, during: Range<StepIndex>) -> Option<Minority> {
     let may_change_reach = |index: &StepIndex| *index == during.start || run.step(*index).is_intervention;
     during.clone().filter(may_change_reach).take(MAX_REPLAYS).find_map(|index| {
-        let minority = find_leader_minority(&*run.view_after(index, None)?, leader)?;
+        let minority = find_leader_minority(&*run.view_after(index)?, leader)?;
         Some(Minority { at: Some(run.step(index).at), ..minority })
     })
 }
 
-/// Which voters a leader counted in a view, if a membership change in the record had chosen them.
+/// The finding that names the voters of a leader in this view, if its last membership change has chosen them. `None`
+/// during joint consensus, which has two quorums.
 pub(crate) fn find_membership_change(run: &Run<'_>, view: &DetailedView, leader: NodeId) -> Option<Finding> {
     let [quorum] = view.details[leader.index()].quorums[..] else { return None };
     let index = run.record.last_step(|step| step.number <= view.steps && step.has(kind!(MembersChanged)))?;
@@ -43,8 +47,7 @@ pub(crate) fn find_membership_change(run: &Run<'_>, view: &DetailedView, leader:
     let EventData::MembersChanged { index: slot } = change.data else { return None };
     let has_these_voters = |view: &DetailedView| view.card(leader).node.quorums == [quorum.voters];
     // The entry may only have added a learner, or been overwritten.
-    let has_chosen_them =
-        !has_these_voters(&*run.view_before(index, None)?) && has_these_voters(&*run.view_after(index, None)?);
+    let has_chosen_them = !has_these_voters(&*run.view_before(index)?) && has_these_voters(&*run.view_after(index)?);
     (has_chosen_them && run.assumptions_hold()).then_some(Finding::MembersInForce { leader, slot, quorum })
 }
 
@@ -62,20 +65,19 @@ pub(crate) fn find_steady_followers(run: &Run<'_>, leader: NodeId) -> Option<Fin
     Some(Finding::HeartbeatsHeard { leader, nodes: nodes.nonempty()? })
 }
 
-/// Explains why a leader has no majority now and, if it only hears nothing, why nobody replaces it.
+/// Explains why a leader has no majority now. If it can still send but hears nothing, adds that its heartbeats keep the
+/// others from replacing it.
 pub(crate) fn explain_lack_of_majority(run: &Run<'_>, facts: &Facts, account: &mut Account, minority: Minority) {
-    account.add(
-        find_membership_change(run, run.view, minority.node)
-            .or_else(|| facts.first_statement(&[Point::JointConsensus])),
-    );
+    let membership_change = find_membership_change(run, run.view, minority.node);
+    account.add(membership_change.or_else(|| facts.statement(Point::JointConsensus)));
     let cannot_hear = first_fact!(facts, CannotHear { .. });
-    let heartbeats = cannot_hear.as_ref().and_then(|_| find_steady_followers(run, minority.node));
+    let heartbeats = if cannot_hear.is_some() { find_steady_followers(run, minority.node) } else { None };
     account.add(cannot_hear);
     account.add(Finding::ReachesMinority(minority));
     account.add(heartbeats);
 }
 
-/// Explains if a node had no majority until the last repair in these steps.
+/// If the last repair in these steps gave a node its majority back, explains that, unless the account cites it already.
 pub(crate) fn explain_regained_majority(
     run: &Run<'_>,
     account: &mut Account,
@@ -83,9 +85,12 @@ pub(crate) fn explain_regained_majority(
     during: Range<StepIndex>,
 ) -> Option<()> {
     let step = during.rev().find(|index| run.step(*index).may_reconnect_nodes())?;
-    let before = find_minority(&*run.view_before(step, None)?, node)?;
-    let is_included = account.steps.contains(&step);
-    if is_included || find_minority(&*run.view_after(step, None)?, node).is_some() {
+    let before = find_minority(&*run.view_before(step)?, node)?;
+    if account.steps.contains(&step) {
+        return None;
+    }
+    let still_lacks_majority = find_minority(&*run.view_after(step)?, node).is_some();
+    if still_lacks_majority {
         return None;
     }
     let absent = before.quorum.voters.minus(before.reached);

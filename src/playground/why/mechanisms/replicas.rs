@@ -33,7 +33,8 @@ pub(crate) fn lost_copies(run: &Run<'_>, proposal: Proposal) -> Vec<LostCopy> {
     copies
 }
 
-/// Returns the nodes whose copies were lost.
+/// Explains which of the AppendEntries for a new entry were dropped or lost, and returns the nodes that they were meant
+/// for.
 pub(crate) fn explain_lost_copies(run: &Run<'_>, account: &mut Account, proposal: Proposal, slot: u64) -> NodeSet {
     let copies = lost_copies(run, proposal);
     let nodes: NodeSet = copies.iter().map(|copy| copy.receiver).collect();
@@ -67,7 +68,7 @@ pub(crate) fn describe_past_holders(view: &DetailedView, node: NodeId, entry: &S
     find_too_few_holders(view, node, entry, Some(view.now)).unwrap_or(majority)
 }
 
-/// The first loss of each disk after it had got an entry in this slot, and before the step `end`.
+/// One finding for each node whose disk was wiped or restored after it had stored this slot, and before the step `end`.
 pub(crate) fn find_lost_replicas(run: &Run<'_>, slot: u64, end: StepIndex) -> Vec<Finding> {
     let loss_of = |node: NodeId| {
         let stored = run.record.last_slots.iter().find(|change| change.node == node && change.reaches(slot))?;
@@ -78,30 +79,31 @@ pub(crate) fn find_lost_replicas(run: &Run<'_>, slot: u64, end: StepIndex) -> Ve
     run.all_nodes().iter().filter_map(loss_of).collect()
 }
 
-/// Whether the leader has appended nothing in its own term.
+/// The finding that the latest Raft leader has appended nothing in its own term.
 pub(crate) fn find_missing_own_entry(run: &Run<'_>) -> Option<Finding> {
     let win = run.election_of(run.latest_leader()?.id)?;
-    let has_appended = run.record.last_slots.iter().any(|it| it.node == win.node && it.step >= win.step);
+    let has_appended = run.record.last_slots.iter().any(|change| change.node == win.node && change.step >= win.step);
     (run.elects_by_votes() && !has_appended).then_some(Finding::NoOwnEntry { node: win.node, term: win.epoch })
 }
 
-/// Explains what keeps the entry that a node has in a slot from being committed.
+/// Explains what keeps the entry that a node has in a slot from being committed. It says how many replicas are missing,
+/// and then gives the first reason that applies: an old term, no majority, lost messages, or slow disks and links.
 pub(crate) fn explain_commit_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, node: NodeId, slot: u64) {
     let view = run.source.with_details(run.source.view(Some(slot)));
     let entry = if run.elects_by_votes() { view.card(node).slot(slot) } else { None };
 
     let too_few_holders = entry.and_then(|entry| find_too_few_holders(&view, node, entry, None));
     let lacks_replicas = too_few_holders.is_some();
-    let shortfall = too_few_holders.or_else(|| {
+    let missing_replicas = too_few_holders.or_else(|| {
         let claims = run.source.claims(Topic::Uncommitted(slot, Some(node)));
         Facts::from(claims).first_statement(&[Point::CopiesMissing, Point::AcceptsMissing])
     });
-    // A shortfall includes the rule.
-    let needs_rule = shortfall.is_none();
-    account.add(shortfall);
+    // The sentence about missing replicas includes the rule for commits.
+    let needs_rule = missing_replicas.is_none();
+    account.add(missing_replicas);
 
     if facts.awaits_own_term_entry() {
-        account.add(facts.first_statement(&[Point::EarlierTerm]));
+        account.add(facts.statement(Point::EarlierTerm));
         return account.add(find_missing_own_entry(run));
     }
     if let Some(minority) = reach::find_leader_minority(&view, node) {
@@ -110,7 +112,7 @@ pub(crate) fn explain_commit_wait(run: &Run<'_>, facts: &Facts, account: &mut Ac
     if lacks_replicas && let Some(proposal) = entry.and_then(|entry| run.record.proposal_of(entry)) {
         let has_lost_copies = !explain_lost_copies(run, account, proposal, slot).is_empty();
         if has_lost_copies && view.card(node).is_leader() {
-            return cite::add_rule(run, account, &[Mechanism::Resend]);
+            return cite::add_rule(run, account, Mechanism::Resend);
         }
     }
 
@@ -123,7 +125,7 @@ pub(crate) fn explain_commit_wait(run: &Run<'_>, facts: &Facts, account: &mut Ac
     if needs_rule {
         // A majority has the entry, but the next leader will have a later term.
         let awaits_leader = entry.is_some() && run.lacks_leader();
-        cite::add_rule(run, account, &[if awaits_leader { Mechanism::OwnEpoch } else { Mechanism::Commit }]);
+        cite::add_rule(run, account, if awaits_leader { Mechanism::OwnEpoch } else { Mechanism::Commit });
     }
 }
 
@@ -140,6 +142,7 @@ pub(crate) struct SlowCommit {
 }
 
 impl SlowCommit {
+    /// `None` unless the commit of this proposal was slow, and a follower's reply decided it.
     pub(crate) fn of(run: &Run<'_>, proposal: Proposal, slot: u64) -> Option<SlowCommit> {
         let step = run.record.commit_step(slot)?;
         let follower = run.step(step).sender()?;
@@ -150,45 +153,45 @@ impl SlowCommit {
     /// The first message between the leader and that follower that was dropped or lost at random, with the step of
     /// its loss.
     pub(crate) fn first_loss(self, run: &Run<'_>) -> Option<(StepIndex, MessageId)> {
-        let ends = [self.proposal.leader.into(), self.follower.into()];
+        let pair = [self.proposal.leader.into(), self.follower.into()];
+        let is_between_them = |id: &MessageId| pair.contains(&id.from) && pair.contains(&id.to);
         (self.proposal.step..self.step).find_map(|index| {
-            let (id, _) = run
-                .step(index)
-                .drops_and_random_losses()
-                .find(|(id, _)| ends.contains(&id.from) && ends.contains(&id.to))?;
-            Some((index, id))
+            let mut lost = run.step(index).drops_and_random_losses().map(|(id, _)| id);
+            Some((index, lost.find(is_between_them)?))
         })
     }
 }
 
-/// Explains what the leader had to wait for. `None` if the record does not show it.
+/// Explains what a leader had to wait for until it could commit: its own disk, a lost message, a repair, or the disk
+/// and the links of the deciding follower. `None` if the record does not show it.
 pub(crate) fn explain_slow_commit(run: &Run<'_>, account: &mut Account, commit: SlowCommit) -> Option<()> {
     let SlowCommit { proposal, slot, follower, step: committed } = commit;
     let record = run.record;
     let leader = proposal.leader;
     let sent = explain_write_before_sending(run, account, proposal, slot).unwrap_or(proposal.step);
+    // The leader's own write may account for the whole delay.
     if !timing::is_slow(record.time_between(sent, committed)) {
         return Some(());
     }
 
     if let Some((index, id)) = commit.first_loss(run) {
-        let is_included = explain_lost_copies(run, account, proposal, slot).contains(follower);
-        if !is_included {
+        let is_explained = explain_lost_copies(run, account, proposal, slot).contains(follower);
+        if !is_explained {
             account.add_and_cite(index, faults::describe_lost_message(run, id, index));
         }
-        cite::add_rule(run, account, &[Mechanism::Resend]);
+        cite::add_rule(run, account, Mechanism::Resend);
     }
     reach::explain_regained_majority(run, account, leader, proposal.step..committed);
 
-    let stored = record.last_arrival(follower, slot, committed)?;
+    let stored = record.arrival_of_slot_before(follower, slot, committed)?;
     let at = run.step(committed).at;
     account.add(Finding::DecidingReply { leader, node: follower, slot, stored: run.step(stored).at, at });
     account.cite([committed, stored]);
 
     let replied = record.sending_step(committed)?;
-    let was_writing = run.view_before(replied, None)?.card(follower).unflushed > 0;
+    let was_writing = run.view_before(replied)?.card(follower).is_writing();
     if was_writing && timing::is_slow(record.time_between(stored, replied)) {
-        cite::add_rule(run, account, &[Mechanism::WriteBeforeReply]);
+        cite::add_rule(run, account, Mechanism::WriteBeforeReply);
     }
     // A write to disk breaks the chain of messages, so each half needs its own search.
     account.add_all(timing::find_slow_messages(run, proposal.step..stored));
@@ -196,7 +199,8 @@ pub(crate) fn explain_slow_commit(run: &Run<'_>, account: &mut Account, commit: 
     Some(())
 }
 
-/// Explains if a leader sent an entry only after a long write. Returns the step in which it did.
+/// If a leader sent an entry only after a long write to its own disk, explains that, and returns the step in which it
+/// sent it.
 fn explain_write_before_sending(
     run: &Run<'_>,
     account: &mut Account,
@@ -207,7 +211,7 @@ fn explain_write_before_sending(
     let is_append = |message: &SentMessage| message.id.from == leader.into() && message.is(MessageKind::AppendEntries);
     let sent = (step..run.end()).find(|index| run.step(*index).sent.iter().any(is_append))?;
     let waited = run.record.time_between(step, sent);
-    if !timing::is_slow(waited) || run.view_before(sent, None)?.card(leader).unflushed == 0 {
+    if !timing::is_slow(waited) || !run.view_before(sent)?.card(leader).is_writing() {
         return None;
     }
     account.add_and_cite(step, Finding::SentAfterWrite { leader, slot, waited, at: run.step(sent).at });

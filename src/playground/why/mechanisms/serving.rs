@@ -53,7 +53,7 @@ pub(crate) fn find_lease_read(run: &Run<'_>, index: StepIndex) -> Option<Finding
     ways_of_reading(step).all(|how| how == Read::Lease).then_some(Finding::ReadByLease { node, at: step.at })
 }
 
-/// Explains if the node that answered a read in the step `index` had not applied the entry of a write yet.
+/// If the node that answered a `read` from its store in the step `index` had not applied a `write` yet, explains why.
 pub(crate) fn explain_outdated_copy(
     run: &Run<'_>,
     account: &mut Account,
@@ -67,7 +67,7 @@ pub(crate) fn explain_outdated_copy(
         return None;
     }
 
-    let view = run.view_after(index, None)?;
+    let view = run.view_after(index)?;
     let card = view.card(node);
     let has_successor = view.nodes.iter().any(|other| other.is_leader() && other.epoch_number() > card.epoch_number());
     let replaced = card.is_leader() && has_successor;
@@ -108,12 +108,12 @@ pub(crate) fn skipped_retry_of(run: &Run<'_>, request: &LoggedRequest) -> Option
 }
 
 impl SkippedRetry {
-    /// `None` if the request or its second entry is older than the record.
+    /// The finding that this entry was skipped. `None` if the request or its second entry is older than the record.
     pub(crate) fn finding(&self, run: &Run<'_>) -> Option<Finding> {
         let SkippedRetry { origin, first, slot, .. } = *self;
         let (client, seq) = origin?;
         let logged = run.record.requests.find(client, seq)?;
-        // The network can also have made the second copy.
+        // The second copy is a retry only if the client had resent by then. Otherwise the network has duplicated it.
         let appended = run.record.last_slots.iter().find(|change| change.reaches(slot))?;
         let resent = logged.first_retry.is_some_and(|retry| retry.steps < run.step(appended.step).number);
         Some(Finding::RetrySkipped { client, command: logged.command(), first, slot, resent })

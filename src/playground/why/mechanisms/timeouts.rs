@@ -1,4 +1,6 @@
 //! Explains what set off an election: why the leader's heartbeats stopped or did not arrive, and whose timer ran out.
+//!
+//! A tenure is a leader's time in office, and a trigger is the step in which a node starts an election or its pre-vote.
 
 use std::ops::Range;
 
@@ -20,10 +22,10 @@ pub(crate) fn first_trigger(run: &Run<'_>, win: &ElectionEvent) -> Option<Electi
     Some(run.record.trigger_of(first))
 }
 
-/// The nodes whose elections can have had a bearing on the one that was `win`.
+/// The nodes whose elections can have had a bearing on this win: those that the winner could hear, and itself.
 pub(crate) fn possible_rivals(run: &Run<'_>, win: &ElectionEvent) -> NodeSet {
     let winner = NodeSet::only(win.node);
-    run.view_after(win.step, None).map_or(winner, |view| view.nodes_heard_by(winner))
+    run.view_after(win.step).map_or(winner, |view| view.nodes_heard_by(winner))
 }
 
 /// The first of these elections that could depose the leader. A Raft node that lags can start one in an old term.
@@ -32,12 +34,12 @@ pub(crate) fn first_threatening_election<'a>(
     nodes: NodeSet,
     during: Range<StepIndex>,
 ) -> Option<&'a ElectionEvent> {
-    let led = run.record.last_win_before(during.start).map(|win| win.epoch);
-    run.record.election_starts(nodes, during).find(|start| !run.elects_by_votes() || Some(start.epoch) > led)
+    let leader_epoch = run.record.last_win_before(during.start).map(|win| win.epoch);
+    run.record.election_starts(nodes, during).find(|start| !run.elects_by_votes() || Some(start.epoch) > leader_epoch)
 }
 
-/// Explains why the leader of a term went unheard, and what the trigger was. Returns the rule that this needs, which
-/// belongs at the end of the account.
+/// Explains why the leader of a tenure went unheard, and what then triggered an election. Returns the general rule
+/// behind that, for the caller to add at the end of the account.
 pub(crate) fn explain_timeout(
     run: &Run<'_>,
     account: &mut Account,
@@ -51,9 +53,11 @@ pub(crate) fn explain_timeout(
     account.cite([step]);
     if run.step(step).timer_fired == Some(node) {
         account.add(describe_timeout(run, node, step));
-        let is_timing_suspect = matches!(silence, Some(Silence::NotYet | Silence::Gap(_)));
-        let timing = is_timing_suspect.then(|| timing::find_timing_problems(run));
-        return timing.and_then(|timing| timing.first_statement(&[Point::HeartbeatTooRare])).or(rule);
+        // If no heartbeat was lost or held up, they may be too rare for the election timeout.
+        if matches!(silence, Some(Silence::NotYet | Silence::Gap(_))) {
+            return timing::find_timing_problems(run).statement(Point::HeartbeatTooRare).or(rule);
+        }
+        return rule;
     }
 
     // The leader or an operator has asked for the election.
@@ -64,12 +68,13 @@ pub(crate) fn explain_timeout(
     rule
 }
 
-/// The same for the leader that was the latest one at the trigger, and without the rule.
+/// Like [`explain_timeout`], for the leader that was the latest one at the trigger, and without the rule.
 pub(crate) fn explain_timeout_under_leader(run: &Run<'_>, account: &mut Account, trigger: ElectionTrigger) {
     explain_timeout(run, account, run.record.tenure_at(trigger.step).as_ref(), Some(trigger));
 }
 
-/// Whether the leader gave up the transfer that started an election in the step `start`.
+/// Which rule applies to the transfer that started an election in the step `start`. It depends on whether the leader
+/// gave up.
 fn transfer_mechanism(run: &Run<'_>, start: StepIndex, tenure: Option<&Tenure>) -> Mechanism {
     // The leader can give up while its message is still in flight, so look back to when it was sent.
     let sent = run.record.sending_step(start).unwrap_or(start);
@@ -78,16 +83,17 @@ fn transfer_mechanism(run: &Run<'_>, start: StepIndex, tenure: Option<&Tenure>) 
     if was_aborted { Mechanism::TransferTimeout } else { Mechanism::Transfer }
 }
 
-/// Whether the user has made a timer run out in this step.
+/// The finding that the user has made a timer run out in this step, if that is so.
 pub(crate) fn find_forced_timeout(run: &Run<'_>, index: StepIndex) -> Option<Finding> {
     let step = run.step(index);
     if step.is_timer_forced { Some(describe_timeout(run, step.timer_fired?, index)) } else { None }
 }
 
-/// The timer of a node ran out in a step, perhaps as the first since the last election.
+/// The finding that a node's timer ran out in the step `index`. It also says whether that was the first timeout since
+/// the last election.
 fn describe_timeout(run: &Run<'_>, node: NodeId, index: StepIndex) -> Finding {
     let StepRecord { at, is_timer_forced: forced, .. } = *run.step(index);
-    // A node that is cut off can have missed that election.
+    // A node that is cut off can have missed that election, so look back to when it last followed a leader.
     let last_election = run.record.last_win_before(index).map_or(0, |win| win.step + 1);
     let since = last_election.min(run.record.first_step_since_following(node, index));
     // A repeated pre-vote leaves the role, term and tally as they were, so `is_election_timeout` misses it.
@@ -111,14 +117,14 @@ pub(crate) fn rule_for_silence(run: &Run<'_>, silence: Silence) -> Option<Findin
     cite::rule_for(run, mechanism)
 }
 
-/// Explains if a term has ended with the crash of its leader.
+/// If a tenure has ended with the crash of its leader, explains that.
 pub(crate) fn explain_crash(run: &Run<'_>, account: &mut Account, tenure: &Tenure) {
     if run.record.crash_ending(tenure).is_some() {
         explain_leader_silence(run, account, tenure, None);
     }
 }
 
-/// Explains if a term has ended although its leader kept running.
+/// If a tenure has ended although its leader kept running, explains why it stepped down.
 pub(crate) fn explain_resignation(run: &Run<'_>, account: &mut Account, tenure: &Tenure) {
     let Some(end) = run.record.step_ending(tenure).filter(|end| !run.step(*end).stops_a_node) else { return };
     match explain_leader_silence(run, account, tenure, None) {
@@ -139,21 +145,24 @@ pub(crate) fn explain_step_down(run: &Run<'_>, account: &mut Account, index: Opt
     Some(())
 }
 
-/// The last intervention before a step, if it has put a leader back in touch with another node.
+/// The last intervention before a step, if it has reconnected a leader with another node.
 fn find_reconnection(run: &Run<'_>, leader: NodeId, other: NodeId, before: StepIndex) -> Option<StepIndex> {
     let record = run.record;
     let index = record.steps[..before].iter().rposition(StepRecord::may_reconnect_nodes)?;
-    let has_won_since = record.wins().any(|it| it.is_win() && it.node == leader && (index..before).contains(&it.step));
+    // An older repair is not what has brought them together now.
+    let has_won_since =
+        record.wins().any(|win| win.is_win() && win.node == leader && (index..before).contains(&win.step));
     if has_won_since || record.time_between(index, before) > run.longest_timeout() {
         return None;
     }
-    let are_in_touch = |view: &DetailedView| {
+    let are_connected = |view: &DetailedView| {
         view.reachable_from(leader).contains(other) && view.reachable_from(other).contains(leader)
     };
-    (!are_in_touch(&*run.view_before(index, None)?) && are_in_touch(&*run.view_after(index, None)?)).then_some(index)
+    (!are_connected(&*run.view_before(index)?) && are_connected(&*run.view_after(index)?)).then_some(index)
 }
 
-/// Explains why the leader of a term went unheard. `trigger` is the start of the first election after that, if any.
+/// Explains why the leader of a tenure went unheard, and returns that reason: either it had stopped leading, or its
+/// heartbeats did not reach the node of the `trigger`, which started the first election afterward.
 pub(crate) fn explain_leader_silence(
     run: &Run<'_>,
     account: &mut Account,
@@ -163,18 +172,22 @@ pub(crate) fn explain_leader_silence(
     let leader = tenure.leader;
 
     // An election that began while the leader was still in office is not due to its end.
-    let is_over_at = |start: StepIndex| run.view_after(start, None).is_some_and(|view| !view.card(leader).is_leader());
-    let end =
-        run.record.step_ending(tenure).filter(|end| trigger.is_none_or(|it| *end < it.step && is_over_at(it.step)));
+    let is_over_at = |start: StepIndex| run.view_after(start).is_some_and(|view| !view.card(leader).is_leader());
+    let precedes_trigger =
+        |end: &StepIndex| trigger.is_none_or(|trigger| *end < trigger.step && is_over_at(trigger.step));
+    let end = run.record.step_ending(tenure).filter(precedes_trigger);
     let silence = match end.map(|end| run.step(end)) {
         Some(step) if step.stops_a_node || step.has_panic => Silence::Crashed,
         Some(step) if step.has(kind!(QuorumLost | BallotAbandoned)) => Silence::LostQuorum,
         Some(step) if step.has(kind!(LeaderRetired)) => Silence::Retired,
+        // It has learned of a later term, which is the result of an election and not its cause.
         Some(_) => return None,
         None => classify_silence(run, tenure, trigger?)?,
     };
-    if let Some(end) = end.filter(|end| silence == Silence::LostQuorum && *end > 0) {
-        // A leader that reached nobody needs no count.
+    if silence == Silence::LostQuorum
+        && let Some(end @ 1..) = end
+    {
+        // Says whom the leader still reached just before it stepped down, unless that was only itself.
         let minority =
             reach::find_past_minority(run, leader, end - 1..end).filter(|minority| minority.reached.len() > 1);
         account.add(minority.map(Finding::ReachesMinority));
@@ -190,8 +203,8 @@ pub(crate) fn explain_leader_silence(
     Some(silence)
 }
 
-/// Why a node had not heard from a leader in office when its timer ran out. `None` if the election needed no silence,
-/// because someone asked for it.
+/// Why the node of a trigger had not heard from a leader in office when its timer ran out. `None` if the election
+/// needed no silence, because someone asked for it.
 pub(crate) fn classify_silence(
     run: &Run<'_>,
     tenure: &Tenure,
@@ -203,7 +216,7 @@ pub(crate) fn classify_silence(
     if step < tenure.steps.start || timeout.timer_fired != Some(node) || node == leader {
         return None;
     }
-    let view = run.view_after(step, None)?;
+    let view = run.view_after(step)?;
     let unreached = |other: &NodeId| *other != leader && view.blocks(leader, *other);
     let cut_off: NodeSet = view.running().map(|card| card.id).filter(unreached).collect();
     if view.card(leader).paused {
@@ -273,14 +286,16 @@ fn is_heartbeat(run: &Run<'_>, id: MessageId, leader: NodeId, node: NodeId, tenu
 
 /// Whether a message that a leader sent to a node in these steps had been in flight for long at their end.
 fn has_overdue_message(run: &Run<'_>, leader: NodeId, node: NodeId, during: Range<StepIndex>) -> bool {
-    let message_in = |index: StepIndex| {
+    let message_sent_in = |index: StepIndex| {
         let mut sent = run.step(index).sent.iter().map(|message| message.id);
         Some((index, sent.find(|id| id.from == leader.into() && id.to == node.into())?))
     };
-    let early = during.clone().filter(|index| timing::is_slow(run.record.time_between(*index, during.end)));
-    let Some((sent, id)) = early.rev().find_map(message_in) else { return false };
-    // A paused node lets messages wait that have arrived in time.
-    let ends_flight = |it: &StepRecord| it.arrived.contains(&id) || it.has_lost(id) || it.has_at(node, kind!(Resumed));
+    // The latest message that has had ample time to arrive stands for them all.
+    let long_ago = during.clone().filter(|index| timing::is_slow(run.record.time_between(*index, during.end)));
+    let Some((sent, id)) = long_ago.rev().find_map(message_sent_in) else { return false };
+    // If the node was paused, the message may have arrived in time and waited there.
+    let ends_flight =
+        |step: &StepRecord| step.arrived.contains(&id) || step.has_lost(id) || step.has_at(node, kind!(Resumed));
     !run.record.steps[sent..during.end].iter().any(ends_flight)
 }
 
@@ -291,5 +306,5 @@ fn has_waited_for_disk(run: &Run<'_>, leader: NodeId, during: Range<StepIndex>) 
     }
     let mut changes = run.record.last_slots.iter().filter(|change| change.node == leader);
     let appended = changes.rfind(|change| change.step < during.end).map_or(0, |change| change.step);
-    run.view_after(appended.max(during.start), None).is_some_and(|view| view.card(leader).unflushed > 0)
+    run.view_after(appended.max(during.start)).is_some_and(|view| view.card(leader).is_writing())
 }

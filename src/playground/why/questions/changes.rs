@@ -1,5 +1,4 @@
-//! `changes`: why does the leader keep changing, or why is none ever elected? This is about a period, not a
-//! moment.
+//! `changes`: why does the leader keep changing, or why is none ever elected? This is about a period, not a moment.
 
 use crate::playground::view::NodeCard;
 use crate::playground::why::mechanisms::{cite, election, faults, progress, timing};
@@ -10,6 +9,7 @@ use crate::protocol::view::LeadAttempt;
 /// Fewer takeovers than this can be a coincidence.
 const MIN_SERIES: usize = 3;
 
+/// Counts the last series of elections, and makes the most important problem in it the subject.
 pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     let series = last_election_series(run);
     let leader = run.latest_leader();
@@ -18,12 +18,11 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     note_election_series(run, &mut facts, series);
 
     // The question is about a series, so takeovers in quick succession belong together whatever their causes.
-    let recent_takeovers: Vec<&ElectionEvent> =
-        series.iter().filter(|election| election.predecessor.is_some()).collect();
+    let recent_takeovers: Vec<&ElectionEvent> = series.iter().filter(|election| election.is_takeover()).collect();
     let has_changed_recently = !recent_takeovers.is_empty();
-    let last = takeover::last_takeovers(run);
-    let takeovers =
-        if last.len() < MIN_SERIES && recent_takeovers.len() >= MIN_SERIES { recent_takeovers } else { last };
+    let same_cause = takeover::last_takeovers(run);
+    let is_mixed_series = same_cause.len() < MIN_SERIES && recent_takeovers.len() >= MIN_SERIES;
+    let takeovers = if is_mixed_series { recent_takeovers } else { same_cause };
 
     let Some(leader) = leader else {
         progress::note_no_leader(run, &mut facts);
@@ -97,6 +96,7 @@ fn account_for_takeover_history(run: &Run<'_>, takeovers: &[&ElectionEvent]) -> 
     Some(account)
 }
 
+/// The account of a leader that has never been replaced: the facts, and what it has outlasted.
 fn account_for_stable_leader(run: &Run<'_>, facts: &Facts, leader: &NodeCard) -> Option<Account> {
     let mut account = Account::from_facts(run, "state", facts);
     leader::explain_why_still_leader(run, &mut account, run.election_of(leader.id)?);

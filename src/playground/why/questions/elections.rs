@@ -11,7 +11,6 @@ use crate::playground::why::mechanisms::{faults, missed_entries, progress, timin
 use crate::playground::why::source::{RefusedSupport, TriedElection};
 use crate::playground::why::subjects::no_leader;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
-use crate::protocol::view::Shape;
 use crate::protocol::{Claims, Point, Statement, Topic};
 use crate::types::NodeSet;
 
@@ -25,12 +24,14 @@ pub(crate) enum Prospect {
     Loses,
 }
 
+/// Tries an election of each node, and notes its verdict with the reasons. If the protocol can tell from the logs who
+/// is electable, the answer begins with that.
 pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     let mut facts = timing::find_timing_problems(run);
     faults::note_all_lossy_links(run, &mut facts);
-    // The copy delivers them in one order, and a request for votes can overtake them in another.
+    // The copy delivers entries in one order, and a request for votes can overtake them in another.
     let mut in_flight = run.view.messages.iter().filter(|message| message.lost.is_none());
-    if run.words.has_elections() && in_flight.any(|message| message.shape == Shape::Square && !message.reply) {
+    if run.words.has_elections() && in_flight.any(|message| message.is_about_entries() && !message.reply) {
         facts.add(Finding::EntriesUnderWay);
     }
 
@@ -90,8 +91,9 @@ fn electable_by_logs(run: &Run<'_>) -> Option<Claims> {
     Some(run.source.claims(Topic::Electable)).filter(|claims| !claims.list.is_empty())
 }
 
-/// Makes an account of verdicts begin with what the logs allow. If that decides the elections, the verdicts only repeat
-/// it, and become details.
+/// Rearranges an account of verdicts so that it begins with `headline`, which says who is electable by the logs, and
+/// has its reasons in `electability`. If the logs decide the elections, the verdicts only repeat that, and become
+/// details.
 fn lead_with_electability(
     run: &Run<'_>,
     account: &mut Account,
@@ -119,16 +121,19 @@ pub(crate) fn candidates(run: &Run<'_>) -> NodeSet {
     run.source.claims(Topic::Candidates).electable.nonempty().unwrap_or(run.all_nodes())
 }
 
-/// Whether the lack of a leader is greater news than the prospects of the nodes.
+/// Whether the answer should be about the lack of a leader instead of each node's prospects, because no election can
+/// succeed or one is long overdue.
 fn is_stuck(run: &Run<'_>, facts: &Facts, has_winner: bool) -> bool {
     // In Raft, a node that would lose this term can win the next.
-    let is_hopeless = !no_leader::election_obstacles(run, facts).is_empty() || !(run.elects_by_votes() || has_winner);
+    let may_get_winner = has_winner || run.elects_by_votes();
+    let is_hopeless = !no_leader::election_obstacles(run, facts).is_empty() || !may_get_winner;
     let without_leader = run.view.now.since(run.record.stamp(run.record.last_loss_of_leader()).at);
     let is_overdue = without_leader.0 > 2 * run.longest_timeout().0;
     run.lacks_leader() && (is_hopeless || is_overdue)
 }
 
-/// All verdicts with their reasons, and how a loser's log fell behind.
+/// An account of all verdicts with their reasons. After each refused vote, it explains how the candidate's log fell
+/// behind.
 fn account_for_prospects(run: &Run<'_>, facts: &Facts) -> Account {
     let began = run.record.stamp(facts.steps.iter().copied().max());
     let mut account = Account::new(Situation::Ordinary("state"), began, facts.list[0].clone());
@@ -138,12 +143,8 @@ fn account_for_prospects(run: &Run<'_>, facts: &Facts) -> Account {
             && run.elects_by_votes()
         {
             let loser = run.node(refusal.candidate);
-            missed_entries::explain_missed_commit(
-                run,
-                &mut account,
-                loser.id,
-                missed_entries::last_stored_commit(run, loser) + 1,
-            );
+            let first_missing = missed_entries::last_stored_commit(run, loser) + 1;
+            missed_entries::explain_missed_commit(run, &mut account, loser.id, first_missing);
         }
     }
     account.cite(facts.steps.iter().copied());
@@ -183,7 +184,7 @@ pub(crate) fn try_candidacy(run: &Run<'_>, card: &NodeCard) -> (Prospect, Facts)
 /// Notes why a node would lose: another one wins first, or voters refuse or cannot answer.
 fn note_defeat(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, election: &TriedElection) {
     let node = card.id;
-    facts.add(progress::not_member(run, node));
+    facts.add(progress::find_non_member(run, node));
     for refused in &election.refusals {
         let refusal = describe_tried_refusal(run, card, refused);
         let is_for_log = matches!(&refusal.data, EventData::VoteRefused { why, .. } if why.is_about_log());

@@ -5,6 +5,7 @@ use crate::playground::why::subjects::{leader, no_leader};
 use crate::playground::why::{Diagnosis, Facts, Finding, Run};
 use crate::types::NodeSet;
 
+/// Notes how the latest leader got its role and what threatens it, or else why no node leads.
 pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     let mut facts = Facts::default();
     let leaders = run.leaders();
@@ -15,13 +16,13 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
 
     let node = leader.id;
     facts.add(Finding::Leads(node));
-    let election = progress::became_leader(run, node);
+    let election = progress::last_step_electing(run, node);
     match election {
         Some(index) if run.step(index).forces_cluster => {
             facts.add(Finding::ClusterForced { node, at: run.step(index).at });
             facts.cite([index]);
         }
-        Some(index) => cite::note_step(run, &mut facts, index, Some(node.into())),
+        Some(index) => cite::note_events_at(run, &mut facts, index, node.into()),
         None => cite::note_unrecorded(run, &mut facts),
     }
 

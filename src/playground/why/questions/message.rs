@@ -6,16 +6,17 @@ use crate::playground::why::subjects::lag;
 use crate::playground::why::{Diagnosis, Facts, Finding, Run, StepIndex};
 use crate::types::MessageId;
 
+/// Fails if the message is neither in flight nor in the record.
 pub(super) fn diagnose(run: &Run<'_>, id: MessageId) -> Result<Diagnosis, String> {
     let in_flight = run.in_flight(id);
     let arrival = run.record.arrival_of(id);
-    let end = arrival.max(run.record.last_step(|step| step.has_lost(id)));
+    let arrived_or_lost = arrival.max(run.record.last_step(|step| step.has_lost(id)));
 
     let mut facts = Facts::default();
     match run.record.sent_in(id, run.end()) {
         Some(index) => note_sending(run, &mut facts, id, index),
         // A node can send a message as it starts, before the first step.
-        None if in_flight.is_some() || end.is_some() => cite::note_unrecorded(run, &mut facts),
+        None if in_flight.is_some() || arrived_or_lost.is_some() => cite::note_unrecorded(run, &mut facts),
         None => {
             return Err(format!("there is no recent message {id}: choose one that is in flight or has just arrived"));
         }
@@ -24,20 +25,21 @@ pub(super) fn diagnose(run: &Run<'_>, id: MessageId) -> Result<Diagnosis, String
     facts.add(content.map(|content| Finding::MessageContent { id, content }));
     if let Some(message) = in_flight {
         faults::note_in_flight(run, &mut facts, message);
-    } else if let Some(index) = end {
-        if end == arrival {
+    } else if let Some(index) = arrived_or_lost {
+        if arrived_or_lost == arrival {
             facts.add(Finding::MessageArrived { id, at: run.step(index).at });
         }
-        cite::note_step(run, &mut facts, index, None);
+        cite::note_events(run, &mut facts, index);
     }
     Ok(Diagnosis::new(run, arrival.and_then(|index| lag::account_for_late_copy(run, index)), facts))
 }
 
 /// Notes what made a process send a message in the step `index`, or that the network duplicated it there.
 fn note_sending(run: &Run<'_>, facts: &mut Facts, id: MessageId, index: StepIndex) {
-    cite::note_step(run, facts, index, Some(id.from));
+    cite::note_events_at(run, facts, index, id.from);
     cite::note_rules_of_step(run, facts, index);
     let step = run.step(index);
+    // The event of a client's request says already that it was sent.
     let quotes_sending =
         step.main_events(Some(id.from)).any(|event| matches!(event.data, EventData::RequestSent { .. }));
     if quotes_sending && id.copy == 0 {

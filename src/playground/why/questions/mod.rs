@@ -30,7 +30,8 @@ use crate::playground::view::NodeCard;
 use crate::protocol::Point;
 use crate::types::NodeId;
 
-/// Only with an `original` to copy can a diagnosis find that a write is lost.
+/// Diagnoses any question, or fails if it names something that does not exist. Only with an `original` run to copy can
+/// a diagnosis find that a write is lost.
 pub(super) fn diagnose(run: &Run<'_>, asked: Asked, original: Option<&Original<'_>>) -> Result<Diagnosis, String> {
     let diagnosis = match asked {
         Asked::Changes => changes::diagnose(run),
@@ -49,7 +50,7 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Asked, original: Option<&Original<'
         }
     };
 
-    // A broken guarantee is greater news than whatever else the question is about.
+    // A broken guarantee matters more than whatever else the question is about.
     let Diagnosis { facts, account } = add_common_findings(run, diagnosis);
     let account = subjects::violation::account_for_violation(run, &facts).unwrap_or(account);
     Ok(Diagnosis { facts, account })

@@ -10,6 +10,7 @@ use crate::protocol::Mechanism;
 use crate::protocol::view::Tally;
 use crate::types::{NodeId, NodeSet};
 
+/// Notes the facts about a node, and chooses the account by its role.
 pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
     let facts = facts_about(run, card);
     let account = match run.latest_leader() {
@@ -23,8 +24,9 @@ pub(super) fn diagnose(run: &Run<'_>, card: &NodeCard) -> Diagnosis {
     diagnosis
 }
 
-/// The page asks about a node after the visitor has repaired it or made it take a snapshot, so the answer has to
-/// mention that.
+/// If the user has just restarted or resumed a node, or made it take a snapshot, adds that to the opening of an account
+/// that has no problem to report. The web app asks about the node after such an action, so the answer has to mention
+/// it.
 fn explain_last_intervention(run: &Run<'_>, account: &mut Account, node: NodeId) -> Option<()> {
     let index = run.record.last_step(|step| step.is_intervention)?;
     let step = run.step(index);
@@ -41,13 +43,14 @@ fn explain_last_intervention(run: &Run<'_>, account: &mut Account, node: NodeId)
     Some(())
 }
 
+/// A node's role and the step that last changed it, followed by whatever hinders the node.
 fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
     let node = card.id;
     let mut facts = Facts::default();
     note_role(run, &mut facts, card);
     let change = run.record.last_step_of(node.into(), run.end(), |step| step.changes_election_of(node.into()));
     match change {
-        Some(index) => cite::note_step(run, &mut facts, index, Some(node.into())),
+        Some(index) => cite::note_events_at(run, &mut facts, index, node.into()),
         None => cite::note_unrecorded(run, &mut facts),
     }
 
@@ -56,7 +59,7 @@ fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
         facts.add(other_leader.map(|leader| Finding::OtherLeader { stale: node, leader: leader.id }));
         progress::note_stall(run, &mut facts, card);
     } else {
-        facts.add(progress::not_member(run, node));
+        facts.add(progress::find_non_member(run, node));
         if card.up {
             facts.add(other_leader.and_then(|leader| progress::find_later_epoch(card, leader)));
         }
@@ -75,6 +78,8 @@ fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
     facts
 }
 
+/// Notes a node's role and the leader that it follows. For a candidate, notes its votes and what keeps it from getting
+/// more.
 fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
     let node = card.id;
     if !card.up {
@@ -95,7 +100,8 @@ fn find_followed_leader(card: &NodeCard) -> Option<Finding> {
     Some(Finding::Follows { node: card.id, leader })
 }
 
-/// Also tells if the node has all committed entries, but has lost its commit index in a restart.
+/// The account of why no node leads, with the role of this one. It adds if the node has all committed entries, but has
+/// lost its commit index in a restart.
 fn account_for_leaderless_node(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Account {
     let node = card.id;
     let mut account = no_leader::account_for_no_leader(run, facts);
@@ -103,30 +109,32 @@ fn account_for_leaderless_node(run: &Run<'_>, facts: &Facts, card: &NodeCard) ->
 
     let known = card.node.committed;
     let committed = run.view.committed;
-    let has_forgotten = run.elects_by_votes() && known < card.node.first_slot && known < committed;
+    let has_forgotten = run.elects_by_votes() && card.knows_no_commit_in_log() && known < committed;
     if has_forgotten
         && missed_entries::last_stored_commit(run, card) >= committed
         && let Some(restart) = run.record.last_restart(node)
     {
         account.opening.push(Finding::Behind { node, known, stored: committed });
-        cite::add_rule(run, &mut account, &[Mechanism::Persistence]);
+        cite::add_rule(run, &mut account, Mechanism::Persistence);
         account.cite([restart]);
     }
     account
 }
 
+/// The most important subject about a node that does not lead. `None` if there is nothing special about it.
 fn account_for_follower(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
     let node = card.id;
-    let latest_delivery = || {
+    // Of these two, the more recent one is the subject.
+    let catch_up_or_late_copy = || {
         let late_copy = run.record.last_step(|step| step.late_copy_receiver == Some(node));
-        let news =
+        let accounts =
             [account_for_catch_up(run, node), late_copy.and_then(|index| lag::account_for_late_copy(run, index))];
-        news.into_iter().flatten().max_by_key(|account| account.began.steps)
+        accounts.into_iter().flatten().max_by_key(|account| account.began.steps)
     };
     challenge::account_for_challenge(run, facts, card)
         .or_else(|| overwrite::account_for_overwrite(run, node, None))
         .or_else(|| lag::account_for_lag(run, facts, card, run.view.committed))
-        .or_else(latest_delivery)
+        .or_else(catch_up_or_late_copy)
         .or_else(|| account_for_lost_election(run, card))
         .or_else(|| account_for_pre_votes(run, card))
         .or_else(|| account_for_role(run, facts, card))
@@ -140,7 +148,7 @@ fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
     if !record.is_still_current(index) {
         return None;
     }
-    let view = run.view_after(index, Some(first_stored_slot(stored)?))?;
+    let view = run.view_of_slot_after(index, first_stored_slot(stored)?)?;
     let Outcome::LogRepaired { leader, mut first, last, .. } = Outcome::of_event(stored, &view, &view)? else {
         return None;
     };
@@ -153,7 +161,7 @@ fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
         first = first.min(first_stored_slot(run.step(step).event_of(node, kind!(EntriesStored))?)?);
     }
     if let Some(&installed) = steps_with(kind!(SnapshotInstalled)).first() {
-        first = first.min(run.view_before(installed, None)?.card(node).node.last_slot + 1);
+        first = first.min(run.view_before(installed)?.card(node).node.last_slot + 1);
     }
 
     let missed = record.commit_step(first);
@@ -172,9 +180,9 @@ fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
     if let Some(&rejected) = steps_with(kind!(LogMismatch)).first() {
         let mismatch = run.step(rejected).event_of(node, kind!(LogMismatch))?;
         account.add_and_cite(rejected, Finding::quote(run.step(rejected), mismatch));
-        cite::add_rule(run, &mut account, &[Mechanism::LogRepair]);
+        cite::add_rule(run, &mut account, Mechanism::LogRepair);
     } else {
-        cite::add_rule(run, &mut account, &[Mechanism::Resend]);
+        cite::add_rule(run, &mut account, Mechanism::Resend);
     }
     Some(account)
 }
@@ -184,13 +192,14 @@ fn first_stored_slot(event: &LoggedEvent) -> Option<u64> {
     Some(first)
 }
 
-/// `None` unless a node is a follower because it was the leader before the last takeover, or a candidate that lost it.
+/// The account of the last takeover, if that is why a node is a follower: it was the leader before, or a losing
+/// candidate.
 fn account_for_lost_election(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
     let node = card.id;
     let takeovers = takeover::last_takeovers(run);
     let last = takeovers.last()?;
-    let end = run.record.last_step(|step| step.ex_leader == Some(node));
-    let has_stepped_down = last.predecessor == Some(node) && run.record.last_restart(node) < end;
+    let stopped_leading = run.record.last_step(|step| step.ex_leader == Some(node));
+    let has_stepped_down = last.predecessor == Some(node) && run.record.last_restart(node) < stopped_leading;
     let has_lost = has_stepped_down || run.record.takeover_lost_by(node).is_some();
     if !card.up || !has_lost {
         return None;
@@ -201,15 +210,16 @@ fn account_for_lost_election(run: &Run<'_>, card: &NodeCard) -> Option<Account> 
     Some(account)
 }
 
-/// `None` unless a node has just returned to its leader, after pre-votes that have changed nothing.
+/// The account of a node that has just returned to its leader, after pre-votes that have changed nothing. `None`
+/// otherwise.
 fn account_for_pre_votes(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
     let record = run.record;
     let node = card.id;
     let (returned, _) = record.last_event_of(node, kind!(LeaderRecognized), run.end())?;
     let (first, headline) =
         challenge::find_failed_pre_votes(run, node, record.first_step_since_following(node, returned)..returned)?;
-    let has_had_election = record.first_start(node, first.step..run.end()).is_some();
-    let has_new_leader = record.last_win_before(run.end()).is_some_and(|win| win.step > first.step);
+    let has_had_election = record.first_election_start(node, first.step..run.end()).is_some();
+    let has_new_leader = record.latest_win().is_some_and(|win| win.step > first.step);
     if has_had_election || has_new_leader || !record.is_still_current(returned) {
         return None;
     }
@@ -220,18 +230,18 @@ fn account_for_pre_votes(run: &Run<'_>, card: &NodeCard) -> Option<Account> {
     timeouts::explain_timeout_under_leader(run, &mut account, first);
     challenge::explain_refusals(run, &mut account, first);
     account.add(find_followed_leader(card));
-    cite::add_rule(run, &mut account, &[Mechanism::PreVote]);
+    cite::add_rule(run, &mut account, Mechanism::PreVote);
     Some(account)
 }
 
-/// `None` unless a node owes its role to a membership change, or its state to a snapshot.
+/// The account of a node that owes its role to a membership change, or its state to a snapshot. `None` otherwise.
 fn account_for_role(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
     let mut account = Account::from_facts(run, "state", facts);
     account.leading_facts.clear();
     missed_entries::explain_membership_change(run, &mut account, card.id);
-    account.add(progress::not_member(run, card.id));
+    account.add(progress::find_non_member(run, card.id));
     if card.node.learners.contains(card.id) {
-        cite::add_rule(run, &mut account, &[Mechanism::Learner]);
+        cite::add_rule(run, &mut account, Mechanism::Learner);
     }
     missed_entries::explain_snapshot(run, &mut account, card.id, 0);
     (!account.mechanism.is_empty()).then_some(account)

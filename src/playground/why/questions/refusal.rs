@@ -11,6 +11,8 @@ use crate::playground::why::{
 use crate::protocol::Mechanism;
 use crate::types::NodeId;
 
+/// Quotes the refusals in the last step in which a node refused anything, each with its rule. For a refused vote, a
+/// stale leader and mismatching logs, the account adds the background.
 pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
     let mut facts = Facts::default();
     let refuses = |step: &StepRecord| step.refusals.iter().any(|refusal| refusal.node == node);
@@ -43,9 +45,9 @@ pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
         explain_later_term(run, &mut account, node, index);
     } else if step.has_at(node, kind!(LogMismatch)) {
         missed_entries::explain_first_missed_commit(run, &mut account, node, index);
-        let takeover = run.record.last_win_before(index).filter(|win| win.predecessor.is_some());
+        let takeover = run.record.last_win_before(index).filter(|win| win.is_takeover());
         account.add(takeover.and_then(|win| election::describe_win(run, win)));
-        cite::add_rule(run, &mut account, &[Mechanism::LogRepair]);
+        cite::add_rule(run, &mut account, Mechanism::LogRepair);
     }
     Diagnosis { facts, account }
 }
@@ -71,14 +73,14 @@ fn explain_refused_vote(
         return Some(());
     }
 
-    let start = record.last_start(candidate, index)?;
+    let start = record.last_election_start(candidate, index)?;
     if is_for_log {
         account.add(timeouts::find_forced_timeout(run, record.trigger_of(start).step));
     } else {
         timeouts::explain_timeout_under_leader(run, account, record.trigger_of(start));
     }
     if let RefusalReason::AlreadyVoted { other: rival } = *refusal.reason
-        && let Some(rival_start) = record.last_start(rival, index)
+        && let Some(rival_start) = record.last_election_start(rival, index)
     {
         account.add(timeouts::find_forced_timeout(run, rival_start.step));
         if let Some(vote) = record.vote_of(refusal.voter, rival_start) {
@@ -89,9 +91,9 @@ fn explain_refused_vote(
     explain_step_down_for(run, account, start.epoch)
 }
 
-/// Explains how the term began that a node is in when it rejects a stale leader in this step, and who has won it.
+/// A node rejects a stale leader in the step `index`. Explains how its own term began, and who has won that term.
 fn explain_later_term(run: &Run<'_>, account: &mut Account, node: NodeId, index: StepIndex) -> Option<()> {
-    let term = run.view_after(index, None)?.card(node).epoch_number();
+    let term = run.view_after(index)?.card(node).epoch_number();
     if let Some(start) = run.record.election_starts(run.all_nodes(), 0..index).find(|start| start.epoch == term) {
         timeouts::explain_timeout_under_leader(run, account, run.record.trigger_of(start));
         match run.record.last_win_before(index).filter(|win| win.epoch == term) {
@@ -102,7 +104,7 @@ fn explain_later_term(run: &Run<'_>, account: &mut Account, node: NodeId, index:
     explain_step_down_for(run, account, term)
 }
 
-/// Explains if a leader has stepped down because it learned of this term.
+/// If a leader has stepped down because it learned of this term, explains that.
 fn explain_step_down_for(run: &Run<'_>, account: &mut Account, term: u64) -> Option<()> {
     let is_for_term = |step: &StepRecord| step.step_down().is_some_and(|step_down| step_down.later_term == term);
     timeouts::explain_step_down(run, account, run.record.steps.iter().position(is_for_term))

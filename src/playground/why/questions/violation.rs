@@ -4,7 +4,8 @@ use crate::playground::why::mechanisms::{cite, faults, serving};
 use crate::playground::why::{Diagnosis, Facts, Finding, Run};
 use crate::protocol::view::Landmark;
 
-/// If there is a violation, it becomes the subject as it does for any other question.
+/// Notes the first violation, or else that there is none and which guarantees are not checked. The caller makes a
+/// violation the subject, as it does for any other question.
 pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
     let mut facts = Facts::default();
     if let Some(broken) = &run.view.violation {

@@ -1,4 +1,4 @@
-//! A node starts elections or pre-votes although there is a leader.
+//! A node challenges the leader: it starts elections or pre-votes although there is one.
 
 use std::mem::discriminant;
 use std::ops::Range;
@@ -10,12 +10,11 @@ use crate::playground::why::{
     Account, ElectionTrigger, Facts, Finding, Run, Situation, StepIndex, StepRecord, Tenure, first_fact, kind,
 };
 use crate::protocol::Mechanism;
-use crate::protocol::view::RoleMark;
 use crate::types::{NodeId, NodeSet};
 
-/// The first election or else pre-vote of a node since the step `since`, and how many it has started.
+/// The first election of a node since the step `since`, or else its first pre-vote, with the finding that counts them.
 fn find_challenge(run: &Run<'_>, node: NodeId, leader: NodeId, since: StepIndex) -> Option<(ElectionTrigger, Finding)> {
-    let Some(first) = run.record.first_start(node, since..run.end()) else {
+    let Some(first) = run.record.first_election_start(node, since..run.end()) else {
         return find_failed_pre_votes(run, node, since..run.end());
     };
     let count = run.record.election_starts(NodeSet::only(node), since..run.end()).count() as u64;
@@ -34,6 +33,8 @@ pub(crate) fn find_failed_pre_votes(
     Some((ElectionTrigger { node, step }, finding))
 }
 
+/// The account of a node that keeps challenging the leader: why it began, and why it neither wins nor follows. `None`
+/// if it does not, or no longer does.
 pub(crate) fn account_for_challenge(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Account> {
     let record = run.record;
     let node = card.id;
@@ -45,14 +46,14 @@ pub(crate) fn account_for_challenge(run: &Run<'_>, facts: &Facts, card: &NodeCar
     // A node whose pre-vote was refused is a follower until its next timeout.
     let is_between_pre_votes = is_pre_vote_only && card.node.leader.is_none();
     let is_ahead = card.epoch_number() > leader.epoch_number();
-    let is_trying = card.node.mark == RoleMark::Seeking || is_ahead || is_between_pre_votes;
+    let is_trying = card.is_candidate() || is_ahead || is_between_pre_votes;
     if !card.is_running() || !is_trying || has_just_lost_to(run, card, leader) {
         return None;
     }
     let mut account = Account::since_step(run, Some(first.step), Situation::Campaigning { node }, finding);
-    account.cite(record.last_start(node, run.end()).map(|start| start.step).filter(|last| *last >= since));
+    account.cite(record.last_election_start(node, run.end()).map(|start| start.step).filter(|last| *last >= since));
 
-    // The node may have begun under an earlier leader, or have been that leader.
+    // The node may have begun under an earlier leader. It was that leader itself if it stepped down just before.
     let tenure = match since.checked_sub(1).filter(|last| run.step(*last).has(kind!(QuorumLost))) {
         Some(resigned) => Some(Tenure { leader: node, steps: resigned..first.step + 1 }),
         None => record.tenure_at(first.step),
@@ -65,11 +66,8 @@ pub(crate) fn account_for_challenge(run: &Run<'_>, facts: &Facts, card: &NodeCar
         account.add(not_member);
     }
     if card.node.last_slot < run.view.committed && run.elects_by_votes() {
-        account.add(Finding::Behind {
-            node,
-            known: card.node.committed,
-            stored: missed_entries::last_stored_commit(run, card),
-        });
+        let stored = missed_entries::last_stored_commit(run, card);
+        account.add(Finding::Behind { node, known: card.node.committed, stored });
         missed_entries::explain_first_missed_commit(run, &mut account, node, first.step);
     }
 
@@ -90,17 +88,18 @@ fn has_just_lost_to(run: &Run<'_>, card: &NodeCard, leader: &NodeCard) -> bool {
     card.epoch_number() == win.epoch && last_timeout <= Some(win.step) && !run.is_unreachable(leader.id, card.id)
 }
 
-/// Explains the last node whose timer has run out in the term of a leader, without ending it.
+/// Explains the last time that a node's election timer ran out under the present leader, without deposing it.
 pub(crate) fn explain_last_challenge(run: &Run<'_>, account: &mut Account, leader: NodeId) -> Option<()> {
+    if !run.elects_by_votes() {
+        return None;
+    }
     let record = run.record;
     let tenure = record.tenure_of(leader, run.end());
-    let last = record
-        .last_step(StepRecord::is_election_timeout)
-        .filter(|last| run.elects_by_votes() && tenure.steps.contains(last))?;
+    let last = record.last_step(StepRecord::is_election_timeout).filter(|last| tenure.steps.contains(last))?;
     let node = run.step(last).timer_fired?;
     let followed_until = record.first_step_since_following(node, last);
     // A candidate that has only lost to this leader is no challenger, and neither is one that has replaced it.
-    if followed_until < tenure.steps.start || record.last_win_before(run.end())?.node != leader {
+    if followed_until < tenure.steps.start || record.latest_win()?.node != leader {
         return None;
     }
     let (first, finding) = find_challenge(run, node, leader, followed_until)?;
@@ -111,7 +110,7 @@ pub(crate) fn explain_last_challenge(run: &Run<'_>, account: &mut Account, leade
     account.add(finding);
     explain_refusals(run, account, first);
     if is_pre_vote_only {
-        cite::add_rule(run, account, &[Mechanism::PreVote]);
+        cite::add_rule(run, account, Mechanism::PreVote);
     }
     Some(())
 }
@@ -136,7 +135,7 @@ pub(crate) fn explain_refusals(run: &Run<'_>, account: &mut Account, first: Elec
         quoted_reasons.push(reason);
         account.add(Finding::quote(step, refusal.event));
         if *refusal.reason == RefusalReason::LeaderHeard && !refusal.is_pre_vote {
-            cite::add_rule(run, account, &[Mechanism::WithheldVotes]);
+            cite::add_rule(run, account, Mechanism::WithheldVotes);
         }
     }
 }

@@ -3,56 +3,51 @@
 use super::no_leader;
 use crate::playground::view::NodeCard;
 use crate::playground::why::mechanisms::{cite, faults, missed_entries, replicas, timing};
-use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, StepRecord, first_fact, kind};
+use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, first_fact, kind};
 use crate::protocol::{Awaited, Mechanism, Point};
 use crate::types::{MessageId, NodeId};
 
-/// `None` unless a node has not learned of the commits up to `slot`, and the next messages of the leader would not
-/// bring it up to date in time.
+/// The account of a node that has not learned of the commits up to `slot`: since when, and why. `None` if it has, or if
+/// the next messages of the leader will bring it up to date in time.
 pub(crate) fn account_for_lag(run: &Run<'_>, facts: &Facts, card: &NodeCard, slot: u64) -> Option<Account> {
     let record = run.record;
     let node = card.id;
-    let leader = run.latest_leader();
-    let keeps_data = card.accepts_clients || card.node.store.is_some();
+    // The node has the committed entries up to `stored`, and knows of the commits up to `known`. One that is down has
+    // forgotten what is committed, so only its log shows how far it had come.
     let stored = missed_entries::last_stored_commit(run, card);
-    // A node that is down has forgotten what is committed, so only its log shows how far it had come.
     let known = if card.up { card.node.committed } else { stored };
-    if !keeps_data || known >= slot || leader.is_some_and(|leader| leader.id == node) {
+    let keeps_data = card.accepts_clients || card.node.store.is_some();
+    let is_leader = run.latest_leader().is_some_and(|leader| leader.id == node);
+    if !keeps_data || known >= slot || is_leader {
         return None;
     }
 
     let has_all_entries = stored >= run.view.committed;
-    let is_overdue = run.overdue_since(record.commit_step(known + 1)).at < run.view.now;
-    let is_unreachable = leader.is_none_or(|leader| run.is_unreachable(leader.id, node));
     let held_back = if has_all_entries { None } else { find_held_back_message(run, node) };
-    let is_slow = held_back.is_some() || (!has_all_entries && timing::find_slow_link(run, node).is_some());
-    let waits_for_disk = card.unflushed > 0 && timing::find_slow_disk(run, node).is_some();
-    let obstacle = first_fact!(
-        facts,
-        NotMember { .. } | LaterEpoch { .. } | SnapshotInTransit { .. } | Stated(Point::StaleMatchIndex, _)
-    );
-    if !is_overdue && !is_unreachable && !is_slow && !waits_for_disk && obstacle.is_none() {
+    let is_overdue = run.overdue_since(record.commit_step(known + 1)).at < run.view.now;
+    let awaits_slow_link = !has_all_entries && timing::find_slow_link(run, node).is_some();
+    let stays_behind = is_overdue || held_back.is_some() || awaits_slow_link || cannot_catch_up(run, facts, card);
+    if !stays_behind {
         return None;
     }
 
-    // A node can also fall behind by losing what it had: its commit index in a crash, or its disk. A new node is behind
-    // from its start.
-    let missed = record.commit_step(if has_all_entries { known } else { stored } + 1);
-    let loses_log = |step: &StepRecord| step.loses_disk() || step.has(kind!(Started));
-    let setback = if has_all_entries {
+    // A node falls behind by missing a commit, or by losing what it had: its commit index in a crash, or its disk. A
+    // new node is behind from its start.
+    let missed = record.commit_step(if has_all_entries { known + 1 } else { stored + 1 });
+    let lost_state = if has_all_entries {
         record.last_restart(node)
     } else {
-        record.last_step_of(node.into(), run.end(), loses_log)
+        record.last_step_of(node.into(), run.end(), |step| step.loses_disk() || step.has(kind!(Started)))
     };
+    let fell_behind = missed.max(lost_state);
 
-    let began = run.overdue_since(missed.max(setback));
-    let mut account =
-        Account::new(Situation::Behind { node, slot, missed }, began, Finding::Behind { node, known, stored });
-    account.cite(missed.max(setback));
-    if has_all_entries && setback > missed {
-        cite::add_rule(run, &mut account, &[Mechanism::Persistence]);
+    let headline = Finding::Behind { node, known, stored };
+    let mut account = Account::new(Situation::Behind { node, slot, missed }, run.overdue_since(fell_behind), headline);
+    account.cite(fell_behind);
+    if has_all_entries && lost_state > missed {
+        cite::add_rule(run, &mut account, Mechanism::Persistence);
     }
-    if !has_all_entries && setback.is_none() {
+    if !has_all_entries && lost_state.is_none() {
         missed_entries::explain_missed_commit(run, &mut account, node, stored + 1);
     }
     if let Some(index) = held_back {
@@ -60,12 +55,25 @@ pub(crate) fn account_for_lag(run: &Run<'_>, facts: &Facts, card: &NodeCard, slo
         account.cite([index]);
     }
     if let Some(mechanism) = explain_lag(run, facts, &mut account, card) {
-        cite::add_rule(run, &mut account, &[mechanism, Mechanism::Replication]);
+        cite::add_first_rule(run, &mut account, &[mechanism, Mechanism::Replication]);
     }
     Some(account)
 }
 
-/// Explains the most basic reason why a node lags. Returns the rule behind it, unless the reason includes that.
+/// Whether something keeps a follower from catching up soon: it has no leader in reach, waits for a slow disk or a
+/// snapshot, is no member, or disagrees with the leader about the epoch or about its own log.
+fn cannot_catch_up(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> bool {
+    let is_unreachable = run.latest_leader().is_none_or(|leader| run.is_unreachable(leader.id, card.id));
+    let waits_for_disk = card.is_writing() && timing::find_slow_disk(run, card.id).is_some();
+    let obstacle = first_fact!(
+        facts,
+        NotMember { .. } | LaterEpoch { .. } | SnapshotInTransit { .. } | Stated(Point::StaleMatchIndex, _)
+    );
+    is_unreachable || waits_for_disk || obstacle.is_some()
+}
+
+/// Explains why a node lags, by the first of the reasons below that applies. Returns the mechanism whose general rule
+/// the caller should add, unless the reason includes its rule.
 fn explain_lag(run: &Run<'_>, facts: &Facts, account: &mut Account, card: &NodeCard) -> Option<Mechanism> {
     let node = card.id;
     if let Some(not_member) = first_fact!(facts, NotMember { .. }) {
@@ -104,7 +112,7 @@ fn explain_lag(run: &Run<'_>, facts: &Facts, account: &mut Account, card: &NodeC
     } else if let Some(entries) = find_entries_on_slow_link(run, card, leader) {
         account.add(timing::find_slow_link(run, node));
         (Some(entries), Some(Mechanism::Replication))
-    } else if card.unflushed > 0 {
+    } else if card.is_writing() {
         account.add(timing::find_slow_disk(run, node));
         account.add(first_fact!(facts, Writing(_)));
         (find_withheld_commit(run, card, leader), Some(Mechanism::WriteBeforeReply))
@@ -115,14 +123,18 @@ fn explain_lag(run: &Run<'_>, facts: &Facts, account: &mut Account, card: &NodeC
     mechanism
 }
 
-/// Whether committed entries that a follower lacks are on their way over a slow link. Its disk cannot delay those.
+/// The message with committed entries that a follower lacks, if it is on its way over a slow link.
 fn find_entries_on_slow_link(run: &Run<'_>, card: &NodeCard, leader: &NodeCard) -> Option<Finding> {
-    timing::find_slow_link(run, card.id).filter(|_| card.node.last_slot < run.view.committed)?;
+    let lacks_entries = card.node.last_slot < run.view.committed;
+    if !lacks_entries || timing::find_slow_link(run, card.id).is_none() {
+        return None;
+    }
     let message = faults::awaited_message(run, leader.id, card.id, Awaited::LogUpTo(run.view.committed))?;
     (!message.held).then_some(Finding::InFlight { id: message.id, message: message.kind, due: message.arrives })
 }
 
-/// Whether a follower has entries whose commit the leader's heartbeats do not tell it.
+/// The finding that a follower has committed entries without knowing it, because a Raft leader's heartbeats raise its
+/// commit index only as far as it has acknowledged.
 fn find_withheld_commit(run: &Run<'_>, card: &NodeCard, leader: &NodeCard) -> Option<Finding> {
     let matched = leader.peer(card.id)?.matched;
     let is_withheld = (matched..missed_entries::last_stored_commit(run, card)).contains(&card.node.committed);
@@ -136,24 +148,29 @@ fn find_held_back_message(run: &Run<'_>, node: NodeId) -> Option<StepIndex> {
     run.record.last_step(|step| step.holds_back_message_to(node)).filter(|index| Some(*index) > last_change)
 }
 
-/// `None` unless a node got entries in this step that it had already, and kept the later ones.
+/// The account of a late AppendEntries: in this step, a node has just got entries that it had already, and kept the
+/// later ones. `None` otherwise.
 pub(crate) fn account_for_late_copy(run: &Run<'_>, index: StepIndex) -> Option<Account> {
     let record = run.record;
     let step = run.step(index);
-    let node = step.late_copy_receiver.filter(|_| record.is_still_current(index))?;
+    let node = step.late_copy_receiver?;
+    if !record.is_still_current(index) {
+        return None;
+    }
     let id = *step.arrived.first()?;
-    let last = run.view_after(index, None)?.card(node).node.last_slot;
+    let last = run.view_after(index)?.card(node).node.last_slot;
     let headline = Finding::LateCopy { node, from: id.from, last, at: step.at };
     let mut account = Account::since_step(run, Some(index), Situation::Ordinary("late-copy"), headline);
-    cite::add_rule(run, &mut account, &[Mechanism::Conflict]);
+    cite::add_rule(run, &mut account, Mechanism::Conflict);
 
-    let sent = record.sent_in(MessageId { copy: 0, ..id }, index).unwrap_or(index);
-    let holds_back = |index: &StepIndex| {
+    let original = MessageId { copy: 0, ..id };
+    let sent = record.sent_in(original, index).unwrap_or(index);
+    let delays_or_duplicates = |index: &StepIndex| {
         let step = run.step(*index);
         step.is_intervention && step.has(kind!(MessageDelayed | MessageDuplicated))
     };
     account.cite([sent]);
     account.cite(record.arrival_of_slot(node, last));
-    account.cite((sent..index).filter(holds_back));
+    account.cite((sent..index).filter(delays_or_duplicates));
     Some(account)
 }

@@ -7,7 +7,7 @@ use crate::playground::why::mechanisms::{cite, election, other_protocols, progre
 use crate::playground::why::{
     Account, ElectionEvent, Facts, Finding, MAX_REPLAYS, Minority, Run, Situation, StepIndex, first_fact, kind,
 };
-use crate::protocol::view::{Quorum, RoleMark};
+use crate::protocol::view::Quorum;
 use crate::protocol::{Mechanism, Point};
 use crate::types::NodeId;
 
@@ -19,7 +19,8 @@ pub(crate) fn account_for_leader(run: &Run<'_>, facts: &Facts, leader: &NodeCard
         .or_else(|| account_for_election(run, leader))
 }
 
-/// A paused leader keeps its title, but does no more than one that is down.
+/// The account of a paused leader, and of what happens next. It counts as no leader, because it does no more than one
+/// that is down. `None` if it is not paused.
 pub(crate) fn account_for_paused_leader(run: &Run<'_>, leader: &NodeCard) -> Option<Account> {
     if !leader.paused {
         return None;
@@ -30,11 +31,12 @@ pub(crate) fn account_for_paused_leader(run: &Run<'_>, leader: &NodeCard) -> Opt
     let reasons = progress::no_leader_reasons(run);
     let timeout = progress::next_timeout(run, reasons.electable).map(|(due, node)| Finding::NextTimeout { node, due });
     account.add(Facts::from(reasons).first_statement(&[Point::ElectionObstacle, Point::Campaign]).or(timeout));
-    cite::add_rule(run, &mut account, &[Mechanism::Timeout, Mechanism::NeedsLeader]);
+    cite::add_first_rule(run, &mut account, &[Mechanism::Timeout, Mechanism::NeedsLeader]);
     Some(account)
 }
 
-/// `None` unless there is a second leader, or this one cannot commit.
+/// The account of a leader that has a stale rival, lacks a majority, or is slow to commit. `None` if it has no such
+/// problem.
 pub(crate) fn account_for_leader_problem(run: &Run<'_>, facts: &Facts, leader: &NodeCard) -> Option<Account> {
     if let Some(stale) = run.leaders().get(1) {
         return Some(account_for_two_leaders(run, stale, leader));
@@ -45,6 +47,8 @@ pub(crate) fn account_for_leader_problem(run: &Run<'_>, facts: &Facts, leader: &
     }
 }
 
+/// The account of a `stale` leader that has not heard of its successor: how that was elected, and why the news has not
+/// arrived.
 pub(crate) fn account_for_two_leaders(run: &Run<'_>, stale: &NodeCard, leader: &NodeCard) -> Account {
     let win = run.election_of(leader.id);
     // In some protocols, a node that restarts believes that it still leads.
@@ -60,38 +64,39 @@ pub(crate) fn account_for_two_leaders(run: &Run<'_>, stale: &NodeCard, leader: &
         }
     }
     account.add(reach::find_minority(run.view, stale.id).map(Finding::ReachesMinority));
-    // The first of these rules says that the log is safe.
-    let rules = [Mechanism::TwoLeaders, Mechanism::StaleLeader];
-    cite::add_rule(run, &mut account, if run.assumptions_hold() { &rules } else { &rules[1..] });
+    // The rule about two leaders says that the log is safe, which is a guarantee.
+    let guarantee = if run.assumptions_hold() { cite::rule_for(run, Mechanism::TwoLeaders) } else { None };
+    account.add(guarantee.or_else(|| cite::rule_for(run, Mechanism::StaleLeader)));
     account
 }
 
 // ---------------------------------------------------------------------------------------------------- no commits
 
+/// The account of a leader that reaches only a minority: why that is, and what the other nodes have done about it.
 fn account_for_lost_majority(run: &Run<'_>, facts: &Facts, minority: Minority) -> Account {
     let leader = minority.node;
     let since = loss_of_majority(run, leader);
-    // The entry that the stage names, if there is one.
+    // If the caption on screen names an entry that it cannot commit, the answer names the same one.
     let command = Outcome::in_state(run.view).into_iter().find_map(|outcome| match outcome {
         Outcome::CannotCommit { leader: named, entry, .. } if named == leader => Some(entry.text),
         _ => None,
     });
     let headline = Finding::LeaderWithoutMajority { minority, command };
     let mut account = Account::since_step(run, since, Situation::Stalled { leader }, headline);
-    if let Some(win) = run.election_of(leader).filter(|win| win.predecessor.is_some()) {
+    if let Some(win) = run.election_of(leader).filter(|win| win.is_takeover()) {
         account.add(election::describe_win(run, win));
     }
     reach::explain_lack_of_majority(run, facts, &mut account, minority);
 
     // The leader does not know what the others have done without it.
-    if let Some(successor) = run.record.last_win_before(run.end()).filter(|win| win.node != leader) {
+    if let Some(successor) = run.record.latest_win().filter(|win| win.node != leader) {
         account.add(election::describe_win(run, successor));
         timeouts::explain_crash(run, &mut account, &run.record.tenure_of(successor.node, run.end()));
     }
     if explain_lack_of_successor(run, facts, &mut account, minority).is_none() {
         challenge::explain_last_challenge(run, &mut account, leader);
     }
-    cite::add_rule(run, &mut account, &[Mechanism::KeepsLead, Mechanism::Commit]);
+    cite::add_first_rule(run, &mut account, &[Mechanism::KeepsLead, Mechanism::Commit]);
     account
 }
 
@@ -104,33 +109,35 @@ fn loss_of_majority(run: &Run<'_>, leader: NodeId) -> Option<StepIndex> {
         step.is_intervention || changes_members || Some(*index) == elected
     };
 
+    // Goes back through the steps that can have changed its majority, until one after which it still had it.
     let mut since = None;
     for index in (elected.unwrap_or(0)..run.end()).rev().filter(may_change_reach).take(MAX_REPLAYS) {
-        if reach::find_minority(&*run.view_after(index, None)?, leader).is_none() {
+        if reach::find_minority(&*run.view_after(index)?, leader).is_none() {
             return since;
         }
         since = Some(index);
     }
     // The earliest of these steps is the beginning only if the leader had its majority before.
-    if reach::find_leader_minority(&*run.view_before(since?, None)?, leader).is_none() { since } else { None }
+    if reach::find_leader_minority(&*run.view_before(since?)?, leader).is_none() { since } else { None }
 }
 
-/// Explains if the nodes that have lost touch with a leader are too few to elect another one.
+/// If there are candidates beyond a leader's reach, and each of them lacks a majority too, explains that for the
+/// strongest. Otherwise returns `None`.
 fn explain_lack_of_successor(run: &Run<'_>, facts: &Facts, account: &mut Account, leader: Minority) -> Option<()> {
-    let is_rival = |card: &&NodeCard| card.node.mark == RoleMark::Seeking && !leader.reached.contains(card.id);
+    let is_rival = |card: &&NodeCard| card.is_candidate() && !leader.reached.contains(card.id);
     let rivals: Option<Vec<Minority>> =
         run.view.running().filter(is_rival).map(|card| reach::find_minority(run.view, card.id)).collect();
     let strongest = rivals?.into_iter().max_by_key(|rival| rival.reached.len())?;
     account.add(first_fact!(facts, Down(_)));
     account.add(first_fact!(facts, Paused(_)));
-    if let Some(start) = run.record.last_start(strongest.node, run.end()) {
+    if let Some(start) = run.record.last_election_start(strongest.node, run.end()) {
         account.add(cite::main_quotes(run, start.step, Some(start.node.into())).pop());
     }
     account.add(Finding::ReachesMinority(strongest));
     Some(())
 }
 
-/// `None` unless an entry of a leader waits unusually long for its replicas.
+/// The account of a leader whose next entry waits unusually long for its replicas. `None` if it does not.
 fn account_for_stalled_commit(run: &Run<'_>, facts: &Facts, leader: &NodeCard) -> Option<Account> {
     // An inherited entry that waits only for a new one is no trouble of the leader.
     if !progress::is_stalled(run, leader) || facts.awaits_own_term_entry() {
@@ -146,14 +153,16 @@ fn account_for_stalled_commit(run: &Run<'_>, facts: &Facts, leader: &NodeCard) -
     Some(account)
 }
 
+/// The finding that a leader has not committed its next entry, with the nodes whose disks it is waiting for.
 pub(crate) fn describe_stalled_commit(run: &Run<'_>, leader: &NodeCard) -> Finding {
     // The slot can be waiting for a disk, including that of the leader.
     let needed = progress::claims_on_next_commit(run, leader).waiting_for.with(leader.id);
-    let writing = run.nodes_where(&|card| card.unflushed > 0).and(needed);
+    let writing = run.nodes_where(&|card| card.is_writing()).and(needed);
     Finding::CommitStalled { node: leader.id, slot: leader.node.committed + 1, writing }
 }
 
-/// `None` unless a leader has lost its commit index in a crash, and has no entry of its own to restore it with.
+/// The account of a Raft leader that has lost its commit index in a crash, and has no entry of its own term to restore
+/// it with. `None` otherwise, or if another node still knows that index.
 fn account_for_forgotten_commits(run: &Run<'_>, leader: &NodeCard) -> Option<Account> {
     let has_own_entry = leader.node.slots.last().is_some_and(|entry| entry.epoch.number == leader.epoch_number());
     let committed = run.view.committed;
@@ -161,25 +170,26 @@ fn account_for_forgotten_commits(run: &Run<'_>, leader: &NodeCard) -> Option<Acc
         return None;
     }
     let restart = run.record.last_restart(leader.id)?;
-    if leader.node.last_slot < committed || leader.node.committed >= leader.node.first_slot {
+    let has_committed_entries = leader.node.last_slot >= committed;
+    if !has_committed_entries || !leader.knows_no_commit_in_log() {
         return None;
     }
 
     let headline = Finding::CommitsForgotten(leader.id);
     let mut account = Account::since_step(run, Some(restart), Situation::Ordinary("commits-forgotten"), headline);
     account.cite(run.record.last_stop(leader.id, restart));
-    cite::add_rule(run, &mut account, &[Mechanism::Persistence]);
+    cite::add_rule(run, &mut account, Mechanism::Persistence);
     if let Some(win) = run.election_of(leader.id) {
         account.add_and_cite(win.step, election::describe_win(run, win));
     }
     account.add(replicas::find_missing_own_entry(run));
-    cite::add_rule(run, &mut account, &[Mechanism::OwnEpoch]);
+    cite::add_rule(run, &mut account, Mechanism::OwnEpoch);
     Some(account)
 }
 
 // ---------------------------------------------------------------------------------------------------- a working leader
 
-/// Why this node leads: it has taken over, or it has won the first election.
+/// The account of why this node leads: it has taken over, or it has won the first election.
 fn account_for_election(run: &Run<'_>, leader: &NodeCard) -> Option<Account> {
     let node = leader.id;
     let win = run.election_of(node)?;
@@ -199,11 +209,13 @@ fn account_for_election(run: &Run<'_>, leader: &NodeCard) -> Option<Account> {
     Some(account)
 }
 
+/// The account of a leader that has replaced no other. Its election is kept short if the user has interfered since, to
+/// leave room for that.
 fn account_for_first_leader(run: &Run<'_>, win: &ElectionEvent) -> Account {
     let mut account = Account::since_step(run, Some(win.step), Situation::Ordinary("leader"), Finding::Leads(win.node));
     if win.is_imposed {
         account.add(election::describe_win(run, win));
-        cite::add_rule(run, &mut account, &[Mechanism::ForcedCluster]);
+        cite::add_rule(run, &mut account, Mechanism::ForcedCluster);
     } else if run.record.steps[win.step + 1..].iter().any(|step| step.is_disturbance()) {
         election::explain_election_briefly(run, &mut account, win);
     } else {
@@ -212,21 +224,23 @@ fn account_for_first_leader(run: &Run<'_>, win: &ElectionEvent) -> Account {
     account
 }
 
-/// Explains what a leader has outlasted since it `win`, if anybody has interfered.
+/// Explains what a leader has outlasted since its `win`: outages, failed transfers, challengers and the loss of
+/// followers.
 pub(crate) fn explain_why_still_leader(run: &Run<'_>, account: &mut Account, win: &ElectionEvent) {
     let during = win.step + 1..run.end();
     let interventions: Vec<StepIndex> =
         during.clone().rev().filter(|index| run.step(*index).is_disturbance()).collect();
     // A takeover has causes of its own, from which the later steps should not distract.
-    let is_survival_the_news = win.predecessor.is_none() && !interventions.is_empty();
-    if is_survival_the_news {
+    let is_about_survival = !win.is_takeover() && !interventions.is_empty();
+    if is_about_survival {
         explain_outage(run, account, win.node, &interventions);
     }
     election::explain_failed_transfer(run, account, during.clone());
     challenge::explain_last_challenge(run, account, win.node);
     account.add(find_remaining_majority(run, win));
-    if is_survival_the_news {
+    if is_about_survival {
         account.add(reach::find_steady_followers(run, win.node));
+        // Only the first steps are listed, so these go in front.
         account.steps = [&[win.step][..], &interventions, &account.steps].concat();
     }
 }
@@ -235,7 +249,7 @@ pub(crate) fn explain_why_still_leader(run: &Run<'_>, account: &mut Account, win
 fn explain_outage(run: &Run<'_>, account: &mut Account, leader: NodeId, interventions: &[StepIndex]) -> Option<()> {
     let silences_leader = |index: &&StepIndex| {
         let step = run.step(**index);
-        step.has_at(leader, kind!(Paused)) || step.link_faults.iter().any(|it| it.from == leader.into())
+        step.has_at(leader, kind!(Paused)) || step.link_faults.iter().any(|link| link.from == leader.into())
     };
     let fault = *interventions.iter().find(silences_leader)?;
     cite::quote_step(run, account, fault);
@@ -243,13 +257,14 @@ fn explain_outage(run: &Run<'_>, account: &mut Account, leader: NodeId, interven
     cite::quote_last_event(run, account, repair, fault..run.end())
 }
 
-/// Why a leader goes on, if it has lost touch with some voters. Those that stopped before its election are old news,
-/// and count only together with others.
+/// The finding that a leader has lost touch with some voters, but still has a majority. `None` if all of those had
+/// stopped before its election, or during joint consensus.
 fn find_remaining_majority(run: &Run<'_>, win: &ElectionEvent) -> Option<Finding> {
     let node = win.node;
     let [Quorum { voters, .. }] = run.view.details[node.index()].quorums[..] else { return None };
     let reached = run.view.reachable_from(node).and(voters);
-    let is_news = voters.minus(reached).iter().any(|id| run.stop_step(id).is_none_or(|stop| stop > win.step));
+    let has_lost_voter_since_win =
+        voters.minus(reached).iter().any(|id| run.stop_step(id).is_none_or(|stop| stop > win.step));
     let has_majority = 2 * reached.len() > voters.len() && reach::find_minority(run.view, node).is_none();
-    (is_news && has_majority).then_some(Finding::ReachesMajority { node, reached, voters })
+    (has_lost_voter_since_win && has_majority).then_some(Finding::ReachesMajority { node, reached, voters })
 }

@@ -1,5 +1,5 @@
-//! The subjects that more than one question can have. Each `account` function returns `None` if its subject is not the
-//! case, and otherwise tells how that came about, with the nodes and numbers of this run.
+//! The subjects that more than one question can have. Each `account_for_*` function returns `None` if its subject is
+//! not the case, and otherwise explains how that came about, with the nodes and numbers of this run.
 
 pub(super) mod challenge;
 pub(super) mod lag;

@@ -3,11 +3,11 @@
 use crate::playground::outcomes::Outcome;
 use crate::playground::why::mechanisms::{cite, election, lost_terms, progress, reach, timeouts, timing};
 use crate::playground::why::{Account, Facts, Finding, Run, Situation, StepIndex, Tenure, first_fact, kind};
-use crate::protocol::view::RoleMark;
 use crate::protocol::{Mechanism, Point};
 use crate::types::NodeSet;
 
-/// Call it only if no node leads.
+/// The account of why no node leads: how the last leader was lost, and what prevents or delays the next. Call it only
+/// if no node leads.
 pub(crate) fn account_for_no_leader(run: &Run<'_>, facts: &Facts) -> Account {
     if let Some(account) = account_for_split_vote(run) {
         return account;
@@ -38,36 +38,35 @@ pub(crate) fn account_for_no_leader(run: &Run<'_>, facts: &Facts) -> Account {
     account
 }
 
-/// `since` is the step in which the last leader was lost.
+/// The finding that no node leads. `since` is the step in which the last leader was lost.
 pub(crate) fn headline(run: &Run<'_>, since: Option<StepIndex>) -> Finding {
     // Protocols without kinds of their own say it in their first note.
-    let note = Facts::from(progress::no_leader_reasons(run)).first_statement(&[Point::Note]);
+    let note = Facts::from(progress::no_leader_reasons(run)).statement(Point::Note);
     note.unwrap_or(Finding::NoLeader { since: since.map(|index| run.step(index).at) })
 }
 
 /// What keeps every node from winning an election. Empty if nothing does. These findings include their rules.
 pub(crate) fn election_obstacles(run: &Run<'_>, facts: &Facts) -> Vec<Finding> {
     let reasons = Facts::from(progress::no_leader_reasons(run));
-    let Some(obstacle) = reasons.first_statement(&[Point::ElectionObstacle]) else {
+    let Some(obstacle) = reasons.statement(Point::ElectionObstacle) else {
         return find_worst_timing_problem(run);
     };
-    let circumstances =
-        [facts.first_statement(&[Point::JointConsensus]), reasons.first_statement(&[Point::LearnersRunning])];
+    let circumstances = [facts.statement(Point::JointConsensus), reasons.statement(Point::LearnersRunning)];
     [obstacle].into_iter().chain(circumstances.into_iter().flatten()).collect()
 }
 
-/// The most serious way in which the timeouts do not suit the network and the disks, if there is one.
+/// The most serious way in which the timeouts do not suit the network and the disks. Empty if they do.
 fn find_worst_timing_problem(run: &Run<'_>) -> Vec<Finding> {
     let timing = timing::find_timing_problems(run);
     match timing.first_statement(&[Point::TimeoutTooShort, Point::TimeoutTight]) {
-        // Only these refer to the duration of an election.
-        Some(fault) => timing.first_statement(&[Point::ElectionDuration]).into_iter().chain([fault]).collect(),
+        // These two compare the timeout with the duration of an election, so that is stated first.
+        Some(fault) => timing.statement(Point::ElectionDuration).into_iter().chain([fault]).collect(),
         None => timing.first_statement(&[Point::TimeoutsTooSimilar, Point::HeartbeatTooRare]).into_iter().collect(),
     }
 }
 
 fn last_tenure(run: &Run<'_>) -> Option<Tenure> {
-    let last_winner = run.record.last_win_before(run.end()).map(|win| win.node);
+    let last_winner = run.record.latest_win().map(|win| win.node);
     let leader = last_winner.or_else(|| run.step(run.record.last_loss_of_leader()?).ex_leader)?;
     Some(run.record.tenure_of(leader, run.end()))
 }
@@ -80,7 +79,7 @@ fn explain_deposing_election(run: &Run<'_>, account: &mut Account, tenure: &Tenu
     let during = tenure.steps.start..end;
     let deposing =
         run.record.election_starts(run.all_nodes(), during.clone()).find(|start| start.epoch == later_term)?;
-    let first = run.record.first_start(deposing.node, during)?;
+    let first = run.record.first_election_start(deposing.node, during)?;
     timeouts::explain_timeout(run, account, Some(tenure), Some(run.record.trigger_of(first)));
     Some(())
 }
@@ -88,18 +87,19 @@ fn explain_deposing_election(run: &Run<'_>, account: &mut Account, tenure: &Tenu
 /// Explains how the last leader was lost, and how far the nodes have come in replacing it.
 fn explain_election_so_far(run: &Run<'_>, facts: &Facts, account: &mut Account, tenure: Option<&Tenure>) {
     let reasons = Facts::from(progress::no_leader_reasons(run));
-    let candidates = run.view.running().filter(|card| card.node.mark == RoleMark::Seeking);
+    let candidates = run.view.running().filter(|card| card.is_candidate());
     let candidate = candidates.max_by_key(|card| card.epoch_number());
 
-    // A candidate that hears nothing keeps everyone else from starting an election, so this is told before the rest.
+    // A candidate that hears nothing keeps everyone else from starting an election, so this comes first.
     if candidate.is_some()
-        && let Some(votes_unheard) = reasons.first_statement(&[Point::VotesUnheard])
+        && let Some(votes_unheard) = reasons.statement(Point::VotesUnheard)
         && let Some(cannot_hear) = first_fact!(facts, CannotHear { .. })
     {
         account.add(cannot_hear);
         timeouts::explain_step_down(run, account, run.record.last_loss_of_leader());
         account.add(votes_unheard);
     }
+    // Only the elections that a possible winner can hear matter.
     let nodes = run.view.nodes_heard_by(run.nodes_where(&|card| run.view.reaches_quorum(card.id)));
     let rule = election::explain_campaigns(run, account, tenure, nodes, None);
 
@@ -118,11 +118,13 @@ fn explain_election_so_far(run: &Run<'_>, facts: &Facts, account: &mut Account, 
         return account.add(rule);
     }
     if !lost_terms::is_rejected_for_log(run, candidate.id) {
-        account.add(reasons.first_statement(&[Point::Campaign]));
+        account.add(reasons.statement(Point::Campaign));
     }
     account.add(rule.or_else(|| cite::rule_for(run, Mechanism::Election)));
 }
 
+/// The account of a term whose votes are split so that no candidate can win it. `None` if they are not, or if something
+/// more basic prevents any election.
 fn account_for_split_vote(run: &Run<'_>) -> Option<Account> {
     let (term, candidates) = Outcome::in_state(run.view).into_iter().find_map(|outcome| match outcome {
         Outcome::SplitVote { term, candidates } => Some((term, candidates)),
@@ -152,14 +154,13 @@ fn account_for_split_vote(run: &Run<'_>) -> Option<Account> {
         account.add(Finding::HasVotes { node: candidate.id, term, votes: candidate.votes });
     }
 
-    let since = last_tenure(run).map_or(0, |term| term.steps.start);
+    let since = last_tenure(run).map_or(0, |tenure| tenure.steps.start);
     cite::quote_last_event(run, &mut account, kind!(TimersAligned), since..run.end());
     lost_terms::explain_lost_terms(run, &mut account, run.view.nodes_heard_by(nodes), since..run.end(), None);
     if timing.has_statement(Point::TimeoutTight) {
         account.add_all(find_worst_timing_problem(run));
     }
-    account.add(
-        timing.first_statement(&[Point::TimeoutsTooSimilar]).or_else(|| cite::rule_for(run, Mechanism::SplitVote)),
-    );
+    let too_similar = timing.statement(Point::TimeoutsTooSimilar);
+    account.add(too_similar.or_else(|| cite::rule_for(run, Mechanism::SplitVote)));
     Some(account)
 }

@@ -9,7 +9,8 @@ use crate::protocol::Mechanism;
 use crate::protocol::view::{Slot, SlotKind};
 use crate::types::NodeId;
 
-/// `None` unless a node has discarded its entry in this slot or, without a slot, has just discarded any.
+/// The account of how a node has discarded its entry in this slot or, without a slot, has just discarded any. `None` if
+/// it has not.
 pub(crate) fn account_for_overwrite(run: &Run<'_>, node: NodeId, slot: Option<u64>) -> Option<Account> {
     let discards_it = |step: &StepRecord| {
         step.event_of(node, kind!(EntriesRemoved)).is_some_and(|removal| slot.is_none_or(|slot| removes(removal, slot)))
@@ -20,12 +21,13 @@ pub(crate) fn account_for_overwrite(run: &Run<'_>, node: NodeId, slot: Option<u6
     }
     let removal = run.step(index).event_of(node, kind!(EntriesRemoved))?;
     let EventData::EntriesRemoved { first, .. } = removal.data else { return None };
-    let from = Some(slot.unwrap_or(first));
-    let before = run.view_before(index, from)?;
-    let after = run.view_after(index, from)?;
+    let shown_slot = slot.unwrap_or(first);
+    let before = run.view_of_slot_before(index, shown_slot)?;
+    let after = run.view_of_slot_after(index, shown_slot)?;
     let Outcome::Discarded { leader, entries, .. } = Outcome::of_event(removal, &before, &after)? else { return None };
     let entry = match slot {
         Some(slot) => entries.iter().find(|entry| entry.index == slot)?,
+        // A client's command is of more interest than a no-op.
         None => entries.iter().find(|entry| entry.kind == SlotKind::Command).unwrap_or(&entries[0]),
     };
 
@@ -39,7 +41,8 @@ fn removes(event: &LoggedEvent, slot: u64) -> bool {
     matches!(event.data, EventData::EntriesRemoved { first, last, .. } if (first..=last).contains(&slot))
 }
 
-/// Explains why the entry of a node was not safe, and how a leader without it came to power before the step `end`.
+/// Explains how the entry of a node lost its place: which nodes had it, why no more did, and how a leader without it
+/// was elected before the step `end`.
 pub(crate) fn explain_overwrite(
     run: &Run<'_>,
     account: &mut Account,
@@ -56,13 +59,13 @@ pub(crate) fn explain_overwrite(
         account.add(election::describe_win(run, win));
     }
 
-    // Once the new leader repairs logs, the entry only loses replicas.
+    // Once the new leader repairs logs, the entry only loses replicas, so count them right before the first removal.
     let first = proposal.map_or(win.step, |proposal| proposal.step.max(win.step));
     let removal =
         (first..run.end()).find(|index| run.step(*index).events.iter().any(|event| removes(event, entry.index)));
     let view = match removal {
-        Some(removal) => run.view_before(removal, Some(entry.index))?,
-        None => run.view_after(run.end() - 1, Some(entry.index))?,
+        Some(removal) => run.view_of_slot_before(removal, entry.index)?,
+        None => run.view_of_slot_after(run.end() - 1, entry.index)?,
     };
     let holders = replicas::describe_past_holders(&view, node, entry);
     let was_on_majority = matches!(holders, Finding::HeldByMajority { .. });
@@ -87,43 +90,47 @@ pub(crate) fn explain_overwrite(
     }
     account.add(proposal.and_then(|proposal| find_committed_retry(run, entry, proposal.step)));
     if was_on_majority && !entry.committed {
-        cite::add_rule(run, account, &[Mechanism::OwnEpoch]);
+        cite::add_rule(run, account, Mechanism::OwnEpoch);
     }
     Some(())
 }
 
-/// Whether the client sent the request of an overwritten entry again, and that retry was committed.
+/// The finding that the client sent the request of an overwritten entry again, and that this retry was committed. The
+/// entry was appended in the step `proposed`.
 fn find_committed_retry(run: &Run<'_>, entry: &Slot, proposed: StepIndex) -> Option<Finding> {
     let sender = run.record.requester(proposed)?;
     let mut earlier = run.record.requests.iter().filter(|request| request.sent.steps < run.step(proposed).number);
-    let logged = earlier.rfind(|it| sender == it.client.into() && it.request.command.to_string() == entry.text)?;
+    let logged =
+        earlier.rfind(|request| sender == request.client.into() && request.command().to_string() == entry.text)?;
     let slot = run.record.first_execution(logged.request.origin)?.applied.slot;
     // The overwritten entry can itself be the retry, of an attempt that was committed.
     let is_later = run.record.steps[proposed + 1..].iter().any(|step| step.proposes(&logged.request.command, slot));
     is_later.then(|| Finding::RetryCommitted { client: logged.client, command: logged.command(), slot })
 }
 
-/// Explains if a leader has appended another entry in a slot in vain. `own` is the step that appended the committed one,
-/// if there is one.
+/// If a leader has appended an entry in this slot that was never committed, explains what became of it.
+/// `committed_proposal` is the step that appended the committed entry, if there is one.
 pub(crate) fn explain_failed_entry(
     run: &Run<'_>,
     account: &mut Account,
     slot: u64,
-    own: Option<StepIndex>,
+    committed_proposal: Option<StepIndex>,
 ) -> Option<()> {
     if !run.assumptions_hold() {
         return None;
     }
-    let step = (0..run.end()).find(|it| Some(*it) != own && run.step(*it).proposed_slot() == Some(slot))?;
+    let is_other_proposal =
+        |index: &StepIndex| Some(*index) != committed_proposal && run.step(*index).proposed_slot() == Some(slot);
+    let step = (0..run.end()).find(is_other_proposal)?;
     let node = run.step(step).event(kind!(EntryProposed))?.node()?;
-    let view = run.view_after(step, Some(slot))?;
+    let view = run.view_of_slot_after(step, slot)?;
     let entry = view.card(node).slot(slot)?;
     account.add_and_cite(step, Finding::FailedEntry { node, entry: entry.clone() });
 
-    // No experiment looks for the cause, since that entry is not the subject. It may not even have reached its own
-    // disk.
+    // That entry is not the subject, so no experiment looks for its cause. One that we can see here is a crash before
+    // the leader had written it to its own disk.
     if let Some(crash) = run.record.crash_ending(&Tenure { leader: node, steps: step..run.end() })
-        && run.view_after(crash, None)?.card(node).node.last_slot < slot
+        && run.view_after(crash)?.card(node).node.last_slot < slot
     {
         account.add(Finding::SlowDisk(node));
         cite::quote_step(run, account, crash);

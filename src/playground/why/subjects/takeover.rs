@@ -3,13 +3,13 @@
 use crate::playground::why::mechanisms::{election, reach, timeouts};
 use crate::playground::why::{Account, ElectionEvent, Finding, Run, Situation, Tenure};
 
-/// A longer series is not told one by one.
+/// The takeovers of a longer series are not explained one by one.
 pub(crate) const MAX_DETAILED: usize = 3;
 
 /// The last takeover, and those right before it that nobody has interfered with in between. An earlier one with a cause
-/// of its own is another story.
+/// of its own does not belong to them.
 pub(crate) fn last_takeovers<'a>(run: &Run<'a>) -> Vec<&'a ElectionEvent> {
-    let mut takeovers: Vec<&ElectionEvent> = run.record.wins().filter(|win| win.predecessor.is_some()).collect();
+    let mut takeovers: Vec<&ElectionEvent> = run.record.wins().filter(|win| win.is_takeover()).collect();
     let are_apart = |pair: &[&ElectionEvent]| {
         let between = &run.record.steps[pair[0].step + 1..=pair[1].step];
         pair[1].at.since(pair[0].at) > run.stable_period() || between.iter().any(|step| step.is_intervention)
@@ -18,16 +18,20 @@ pub(crate) fn last_takeovers<'a>(run: &Run<'a>) -> Vec<&'a ElectionEvent> {
     takeovers.split_off(first)
 }
 
+/// Whether there were several takeovers, and the cluster has not been stable since.
 pub(crate) fn keeps_happening(run: &Run<'_>, takeovers: &[&ElectionEvent]) -> bool {
     matches!(takeovers, [_, .., last] if run.view.now.since(last.at) <= run.stable_period())
 }
 
+/// The finding that sums up these takeovers. `None` if there are none.
 pub(crate) fn headline(takeovers: &[&ElectionEvent]) -> Option<Finding> {
     let since = takeovers.first()?.at;
     let ElectionEvent { node, predecessor, at, .. } = **takeovers.last()?;
     Some(Finding::Takeovers { count: takeovers.len() as u64, since, node, before: predecessor?, at })
 }
 
+/// The account of a series of takeovers. The longer it is, the fewer of its elections are explained. `None` if it is
+/// empty.
 pub(crate) fn account_for_takeovers(run: &Run<'_>, takeovers: &[&ElectionEvent]) -> Option<Account> {
     let record = run.record;
     let first = takeovers.first()?;
@@ -67,13 +71,10 @@ pub(crate) fn account_for_takeovers(run: &Run<'_>, takeovers: &[&ElectionEvent])
     Some(account)
 }
 
-/// Explains if the old leader has learned of its successor only after that had `win`.
+/// If the old leader has learned of its successor only after this win, explains how it stepped down.
 pub(crate) fn explain_late_step_down(run: &Run<'_>, account: &mut Account, win: &ElectionEvent) {
     if let Some(leader) = win.predecessor.filter(|leader| *leader != win.node) {
-        timeouts::explain_step_down(
-            run,
-            account,
-            run.record.step_ending(&Tenure { leader, steps: win.step..run.end() }),
-        );
+        let after_win = Tenure { leader, steps: win.step..run.end() };
+        timeouts::explain_step_down(run, account, run.record.step_ending(&after_win));
     }
 }

@@ -4,7 +4,8 @@ use crate::playground::why::mechanisms::{cite, election, missed_entries, serving
 use crate::playground::why::{Account, Facts, Finding, Run, Situation, Stamp, StepIndex, first_fact, kind};
 use crate::protocol::Mechanism;
 
-/// `None` unless one of the facts tells of the violation.
+/// The account of the run's violation, and of the win, read or vote that caused it. `None` unless one of the facts
+/// mentions that violation.
 pub(crate) fn account_for_violation(run: &Run<'_>, facts: &Facts) -> Option<Account> {
     let broken = run.view.violation.as_ref()?;
     let mentions_violation = |fact: &Finding| match fact {
@@ -27,15 +28,19 @@ pub(crate) fn account_for_violation(run: &Run<'_>, facts: &Facts) -> Option<Acco
         explain_double_vote(run, &mut account, step);
     }
     if first_fact!(facts, ReadByLease { .. }).is_some() {
-        cite::add_rule(run, &mut account, &[Mechanism::Lease]);
+        cite::add_rule(run, &mut account, Mechanism::Lease);
     }
     account.cite(run.record.with_triggers(step.as_slice()));
     Some(account)
 }
 
-/// Explains which committed entry a node had missed and who voted for it, if it wins an election in this step.
+/// If a Raft node wins an election in this step, explains which committed entry it had missed, and who voted for it
+/// anyway.
 pub(crate) fn explain_unsafe_win(run: &Run<'_>, facts: &Facts, account: &mut Account, step: StepIndex) -> Option<()> {
-    let win = run.record.last_win_before(step + 1).filter(|win| win.step == step && run.elects_by_votes())?;
+    if !run.elects_by_votes() {
+        return None;
+    }
+    let win = run.record.last_win_before(step + 1).filter(|win| win.step == step)?;
     let data_lost = first_fact!(facts, DataLost { .. });
     missed_entries::explain_first_missed_commit(run, account, win.node, step);
     account.add(data_lost.clone());
@@ -44,12 +49,12 @@ pub(crate) fn explain_unsafe_win(run: &Run<'_>, facts: &Facts, account: &mut Acc
     }
     add_winners_of_term(run, account, win.epoch);
     if data_lost.is_some() {
-        cite::add_rule(run, account, &[Mechanism::StableStorage]);
+        cite::add_rule(run, account, Mechanism::StableStorage);
     }
     Some(())
 }
 
-/// In a run that breaks guarantees, a term can have several winners.
+/// Adds each win of a term. In a run that breaks guarantees, there can be several.
 fn add_winners_of_term(run: &Run<'_>, account: &mut Account, term: u64) {
     for win in run.record.wins().filter(|win| win.epoch == term) {
         account.add(election::describe_win(run, win));
@@ -74,7 +79,7 @@ fn explain_double_vote(run: &Run<'_>, account: &mut Account, step: StepIndex) ->
     Some(())
 }
 
-/// Explains how far a node's copy was behind, if it answers a read in this step that misses a write.
+/// If a node answers a read in this step that misses a write, explains how far its copy was behind.
 fn explain_stale_read(run: &Run<'_>, account: &mut Account, step: StepIndex) -> Option<()> {
     let requests = &run.record.requests;
     let mut origins = run.step(step).applied.iter().filter_map(|(_, applied)| applied.request.origin);

@@ -11,6 +11,7 @@ use crate::protocol::view::Quorum;
 use crate::protocol::{Sentence, claim};
 use crate::types::{NodeId, NodeSet, Span, Time};
 
+/// Says that `node` still believes that it leads, although `leader` has replaced it.
 pub(super) fn other_leader(run: &Run<'_>, node: NodeId, leader: NodeId) -> Sentence {
     let epoch = run.node(node).epoch_text();
     let latest = run.node(leader).epoch_text();
@@ -23,6 +24,8 @@ pub(super) fn other_leader(run: &Run<'_>, node: NodeId, leader: NodeId) -> Sente
     )
 }
 
+/// Says that the leader has changed `count` times, first at `since`. The last change, from `before` to `node`, was at
+/// `at`.
 pub(super) fn takeovers(run: &Run<'_>, count: u64, since: Time, node: NodeId, before: NodeId, at: Time) -> Sentence {
     let last = rounded_time(at);
     let text = if count == 1 {
@@ -36,6 +39,7 @@ pub(super) fn takeovers(run: &Run<'_>, count: u64, since: Time, node: NodeId, be
     claim!("takeovers"(count, since, at, node, before), "{}.", text)
 }
 
+/// Says why these nodes heard nothing from their leader. `steps` only passes a step's number on to programs.
 pub(super) fn leader_unheard(run: &Run<'_>, leader: NodeId, nodes: NodeSet, silence: Silence, steps: u64) -> Sentence {
     let beat = if run.elects_by_votes() { "heartbeat" } else { "message" };
     let name = run.name(leader.into());
@@ -65,6 +69,7 @@ pub(super) fn leader_unheard(run: &Run<'_>, leader: NodeId, nodes: NodeSet, sile
     claim!("leader-unheard"(leader, nodes, how, count, gap, steps), "{}.", text)
 }
 
+/// Says why a leader gave up handing over to `target`.
 pub(super) fn transfer_failed(leader: NodeId, target: NodeId, failure: TransferFailure, at: Time) -> Sentence {
     let (how, reason) = match failure {
         TransferFailure::TimeoutNowLost => ("lost", "did not get the TimeoutNow that tells it to start an election"),
@@ -82,6 +87,7 @@ pub(super) fn transfer_failed(leader: NodeId, target: NodeId, failure: TransferF
     )
 }
 
+/// Says that a leader cannot commit without a majority. `command` is that of an entry which waits for this.
 pub(super) fn leader_without_majority(run: &Run<'_>, minority: Minority, command: Option<&str>) -> Sentence {
     let Minority { node, reached, quorum, is_joint: joint, .. } = minority;
     let goal = match command {
@@ -96,6 +102,7 @@ pub(super) fn leader_without_majority(run: &Run<'_>, minority: Minority, command
     )
 }
 
+/// Says whom a node reaches, and that these are too few.
 pub(super) fn reaches_minority(run: &Run<'_>, minority: Minority) -> Sentence {
     let Minority { node, reached, quorum: Quorum { voters, needed }, is_joint: joint, has_one_way_link: one_way, at } =
         minority;
@@ -123,6 +130,7 @@ pub(super) fn reaches_minority(run: &Run<'_>, minority: Minority) -> Sentence {
     )
 }
 
+/// Says how many elections were started and won in a period.
 pub(super) fn elections_counted(run: &Run<'_>, since: Time, until: Time, started: u64, won: u64) -> Sentence {
     let period = if since == until { format!("At {since}") } else { format!("From {since} to {until}") };
     let attempts = format!("nodes started {started} {}", phrases::attempts(run, started));
@@ -138,6 +146,7 @@ pub(super) fn elections_counted(run: &Run<'_>, since: Time, until: Time, started
     claim!("elections-counted"(since, until, started, won), "{}, {}.", period, counts)
 }
 
+/// Says that a node has started `count` elections, although another one leads.
 pub(super) fn challenger(run: &Run<'_>, node: NodeId, leader: NodeId, count: u64, since: Time) -> Sentence {
     let attempts = phrases::attempts(run, count);
     let what = match count {
@@ -147,6 +156,7 @@ pub(super) fn challenger(run: &Run<'_>, node: NodeId, leader: NodeId, count: u64
     claim!("challenger"(node, leader, count, since), "{node} {}, although {leader} is the {}.", what, leader_role(run))
 }
 
+/// Says which voters have supported and refused a candidate so far.
 pub(super) fn tally(run: &Run<'_>, node: NodeId, voters: NodeSet, granted: NodeSet, refused: NodeSet) -> Sentence {
     let support = granted.nonempty().map(|nodes| format!("the support of {}", names(run, nodes)));
     let refusals =
@@ -159,6 +169,7 @@ pub(super) fn tally(run: &Run<'_>, node: NodeId, voters: NodeSet, granted: NodeS
     )
 }
 
+/// Says whose votes a candidate has in a split vote, and how many it needs.
 pub(super) fn has_votes(run: &Run<'_>, node: NodeId, term: u64, votes: NodeSet) -> Sentence {
     let needed = run.view.unmet_quorum(node, votes).map_or(0, |quorum| quorum.needed);
     let others = votes.without(node);
@@ -170,6 +181,7 @@ pub(super) fn has_votes(run: &Run<'_>, node: NodeId, term: u64, votes: NodeSet) 
     claim!("has-votes"(node, term, votes, needed), "{node} has {}, and needs {needed}.", whose)
 }
 
+/// Says why a series of terms had no winner. It is in the present tense while no node has gone on to a later term.
 pub(super) fn terms_lost(run: &Run<'_>, terms: LostTerms) -> Sentence {
     let LostTerms { first, last, failure, candidates, newer_logs, .. } = terms;
     let losers = names(run, candidates);
@@ -199,7 +211,7 @@ pub(super) fn terms_lost(run: &Run<'_>, terms: LostTerms) -> Sentence {
 
 // ---------------------------------------------------------------------------------------------------- tried elections
 
-/// What a candidate tries to do, and when.
+/// The phrases for what a candidate tries to do, and when: `win an election` and ` now`.
 pub(super) fn goal(run: &Run<'_>) -> (String, &'static str) {
     match run.elects_by_votes() {
         true => ("win an election".to_string(), " now"),
@@ -207,7 +219,8 @@ pub(super) fn goal(run: &Run<'_>) -> (String, &'static str) {
     }
 }
 
-/// Names the conditions under which the copy of the cluster resembles the run.
+/// Says that a node would win, and under which conditions: the run may be `lossy`, or too `slow` for its timeouts,
+/// unlike the copy of the cluster in which it won.
 pub(super) fn would_win(run: &Run<'_>, node: NodeId, lossy: bool, slow: bool) -> Sentence {
     let (goal, when) = goal(run);
     let (condition, ending) = match (lossy, slow) {
@@ -244,6 +257,7 @@ pub(crate) fn supposed_refusal(run: &Run<'_>, tried: &TriedRefusal) -> Option<St
     (is_real_vote && tried.later.is_none()).then(|| format!("{} {text}.", tried.voter))
 }
 
+/// The clause for a refusal whose reason would only arise during the election.
 fn later_reason(reason: LaterReason, candidate: NodeId, voter: NodeId) -> String {
     match reason {
         LaterReason::VotedFor(other) if other == voter => "it would have voted for itself first".to_string(),

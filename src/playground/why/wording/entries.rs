@@ -10,6 +10,7 @@ use crate::protocol::{Sentence, claim};
 use crate::sim::Step;
 use crate::types::{NodeId, NodeSet};
 
+/// Says how far a node lags: it has the committed entries up to `stored`, and knows of the commits up to `known`.
 pub(super) fn behind(run: &Run<'_>, node: NodeId, known: u64, stored: u64) -> Sentence {
     let committed = run.view.committed;
     let count = committed - known;
@@ -27,7 +28,8 @@ pub(super) fn behind(run: &Run<'_>, node: NodeId, known: u64, stored: u64) -> Se
     claim!("behind"(node, count, known, stored, committed, up), "{node} {}.", what)
 }
 
-/// An entry is `inherited` if it is from the term of an earlier leader.
+/// Says when a leader committed a slot, and whose replicas it counted. The entry is `inherited` if it is from the term
+/// of an earlier leader.
 pub(super) fn committed_by(run: &Run<'_>, commit: Commit, slot: u64, inherited: bool) -> Sentence {
     let Commit { step, leader, last, replicas } = commit;
     let at = run.step(step).at;
@@ -46,6 +48,7 @@ pub(super) fn committed_by(run: &Run<'_>, commit: Commit, slot: u64, inherited: 
     )
 }
 
+/// Says that a node's entry is not committed and, if that is known, whether it is `safe` from being overwritten.
 pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot, safe: Option<bool>) -> Sentence {
     let verdict = match safe {
         Some(true) => ", but it is safe",
@@ -73,6 +76,7 @@ pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot, safe: Opt
     )
 }
 
+/// Says that too few nodes have an entry for a commit, or had it if `is_past`.
 pub(super) fn held_by_minority(run: &Run<'_>, slot: u64, holders: NodeSet, quorum: Quorum, is_past: bool) -> Sentence {
     let Quorum { voters, needed } = quorum;
     let all_vote = holders.minus(voters).is_empty();
@@ -96,6 +100,7 @@ enum WayToLead {
     Unelected { restarts: bool },
 }
 
+/// Classifies how the final leader of a schedule gets its role, starting from the present.
 fn way_to_lead(run: &Run<'_>, future: &PossibleFuture) -> WayToLead {
     let card = run.node(future.node);
     let restarting = run.nodes_where(&|card| !card.up || future.steps.contains(&Step::Crash(card.id)));
@@ -169,7 +174,7 @@ pub(super) fn can_be_committed(run: &Run<'_>, holder: NodeId, slot: u64, future:
     }
 }
 
-/// `the votes of n1 and n2, once n1 has restarted`. The sentence itself says if the winner restarts.
+/// A phrase such as `the votes of n1 and n2, once n1 has restarted`. The sentence itself says if the winner restarts.
 fn supporters(run: &Run<'_>, future: &PossibleFuture, restarted: NodeSet) -> String {
     let support = if run.elects_by_votes() { future.votes.verb("vote", "votes") } else { "support" };
     let condition = match restarted.without(future.node).nonempty() {

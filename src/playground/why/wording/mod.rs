@@ -19,6 +19,7 @@ pub(super) fn claims(run: &Run<'_>, findings: &[Finding]) -> Vec<Claim> {
     findings.iter().map(|finding| claim(run, finding)).collect()
 }
 
+/// Words a finding, and attaches its reference and the values that programs read.
 pub(super) fn claim(run: &Run<'_>, finding: &Finding) -> Claim {
     if let Finding::Tested(claim) = finding {
         return (**claim).clone();

@@ -52,6 +52,7 @@ pub(super) fn leads(run: &Run<'_>, leader: NodeId) -> String {
     }
 }
 
+/// What a new leader has done, given the node that led `before` it.
 pub(super) fn took_over(run: &Run<'_>, node: NodeId, before: NodeId) -> String {
     match node == before {
         true => "lost the lead and won it back".to_string(),
@@ -73,6 +74,7 @@ pub(super) fn entries(first: u64, last: u64) -> String {
     range("entry", "entries", first, last)
 }
 
+/// A range of numbers with its noun, in the singular (`one`) or the plural (`several`).
 pub(super) fn range(one: &str, several: &str, first: u64, last: u64) -> String {
     match last - first {
         0 => format!("{one} {first}"),

@@ -4,14 +4,16 @@ use crate::playground::why::Finding::{self, *};
 use crate::playground::why::Run;
 use crate::playground::why::finding::{LostTerms, TermFailure};
 
-/// Empty if the finding needs no reference.
+/// The section of the Raft paper or the dissertation that a finding refers to. Empty if it needs no reference.
 pub(super) fn section(run: &Run<'_>, finding: &Finding) -> &'static str {
     match finding {
         Stated(_, statement) => statement.section,
         Quoted(quote) => quote.text.section,
         RuleOfEvent(rule) => rule.section,
         WouldRefuse(tried) => tried.refusal.section,
-        Violation | Guarantee | AnswerBrokeGuarantee(_) => run.view.violation.as_ref().map_or("", |it| it.section),
+        Violation | Guarantee | AnswerBrokeGuarantee(_) => {
+            run.view.violation.as_ref().map_or("", |broken| broken.section)
+        }
 
         TimedOut { .. } | LeaderWithoutMajority { .. } if !run.elects_by_votes() => "",
         TermsLost(LostTerms { failure: TermFailure::OldLog, .. }) | WonRegardingEntry { .. } => "Raft §5.4.1",

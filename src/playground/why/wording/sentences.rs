@@ -14,7 +14,7 @@ use crate::playground::why::finding::{Absence, AttemptFailure, Quote, StoreRule,
 use crate::playground::why::futures::EntryFate;
 use crate::playground::why::record::ElectionEvent;
 use crate::playground::why::subject::RequestName as Request;
-use crate::protocol::view::{Quorum, RoleMark};
+use crate::protocol::view::Quorum;
 use crate::protocol::{Sentence, claim};
 use crate::types::NodeId;
 
@@ -329,7 +329,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             role_article(run.node(node)),
             match (run.elects_by_votes(), words.has_elections()) {
                 (true, _) => "starts no election",
-                (false, true) if run.node(node).node.mark == RoleMark::Seeking => "stays with that attempt to lead",
+                (false, true) if run.node(node).is_candidate() => "stays with that attempt to lead",
                 (false, true) => "makes no attempt to lead",
                 (false, false) => "has no timer running",
             }
@@ -576,7 +576,8 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         ),
         AppliedTwice { request: Request { client, seq }, ref command, ref outcome, slot, again } => claim!(
             "applied-twice"(client, seq, slot, outcome, command, again),
-            "{client}'s `{command}` ran twice: first as {} {slot}, with the outcome {outcome}, and again as {} {again}.",
+            "{client}'s `{command}` ran twice: first as {} {slot}, with the outcome {outcome}, and again as {} \
+             {again}.",
             noun,
             noun
         ),
@@ -637,6 +638,7 @@ fn violation_of<'a>(run: &Run<'a>) -> &'a ViolationCard {
     run.view.violation.as_ref().expect("only a run with a violation has findings about it")
 }
 
+/// The sentence that quotes an event of the event list.
 fn quoted(run: &Run<'_>, quote: &Quote) -> Sentence {
     let Quote { at, steps, who, kind: event, .. } = *quote;
     // The text of a violation begins with what the guarantee says, which here would read as a fact.
@@ -655,6 +657,7 @@ fn quoted(run: &Run<'_>, quote: &Quote) -> Sentence {
     }
 }
 
+/// Says which role a node has, and in which epoch if its protocol has any.
 fn role(run: &Run<'_>, node: NodeId) -> Sentence {
     let card = run.node(node);
     let role = card.node.role;
@@ -668,6 +671,7 @@ fn role(run: &Run<'_>, node: NodeId) -> Sentence {
     }
 }
 
+/// Says how long a request has waited, and for what.
 fn waited(run: &Run<'_>, Wait { awaited, length: waited, since, until }: Wait) -> Sentence {
     let length = rounded(waited);
     match awaited {
@@ -692,6 +696,7 @@ fn waited(run: &Run<'_>, Wait { awaited, length: waited, since, until }: Wait) -
     }
 }
 
+/// The rule of the key-value store that ends a sentence about an outcome.
 fn store_rule(rule: StoreRule) -> &'static str {
     match rule {
         StoreRule::NoOverwrite => "A put does not overwrite a value.",

@@ -12,7 +12,9 @@ use crate::protocol::Mechanism;
 use crate::protocol::view::Slot;
 use crate::types::NodeSet;
 
-/// `None` unless the record shows the commit. The slot `is_forgotten` if no running node knows that it is committed.
+/// The account of how a slot was committed, and of what has become of it since. It ends with `safety`, which says
+/// whether the entry can be overwritten. The slot `is_forgotten` if no running node knows that it is committed. `None`
+/// unless the record shows a Raft leader committing it.
 pub(super) fn account_for_commit(
     run: &Run<'_>,
     slot: u64,
@@ -27,7 +29,7 @@ pub(super) fn account_for_commit(
     })?;
     let leader = event.node()?;
 
-    let view = run.view_after(step, Some(slot))?;
+    let view = run.view_of_slot_after(step, slot)?;
     let card = view.card(leader);
     let entry = card.slot(slot)?;
     let commit = Commit { step, leader, last, replicas: counted_replicas(run, card, last, step)? };
@@ -41,7 +43,7 @@ pub(super) fn account_for_commit(
     }
 
     account.add(Finding::CommittedBy { commit, slot, inherited, event: Quote::of(run.step(step), event) });
-    account.cite(commit.replicas.without(leader).iter().filter_map(|id| record.last_arrival(id, last, step)));
+    account.cite(commit.replicas.without(leader).iter().filter_map(|id| record.arrival_of_slot_before(id, last, step)));
     if !inherited {
         account.add(reach::find_membership_change(run, &view, leader));
         explain_other_followers(run, &mut account, commit, entry);
@@ -52,25 +54,26 @@ pub(super) fn account_for_commit(
     }
 
     explain_skipped_retry(run, &mut account, slot);
-    if matches!(safety, Some(Finding::Possible { .. })) {
+    let can_be_overwritten = matches!(safety, Some(Finding::Possible { .. }));
+    if can_be_overwritten {
         account.add_all(replicas::find_lost_replicas(run, slot, run.end()));
     }
     explain_successor(run, &mut account, entry, commit);
     if is_forgotten {
         explain_forgotten_commit(run, &mut account, slot);
     }
-    if let Some(own) = proposal {
-        overwrite::explain_failed_entry(run, &mut account, slot, Some(own.step));
+    if let Some(proposal) = proposal {
+        overwrite::explain_failed_entry(run, &mut account, slot, Some(proposal.step));
     }
     account.add(safety);
     Some(account)
 }
 
-/// The nodes of which a leader knew that they had a slot on disk, when it committed that in a step. `leader` is its
-/// card right afterward.
+/// The nodes that a leader counted as having a slot on disk, when it committed that slot in this step. `leader` shows
+/// it right afterward.
 fn counted_replicas(run: &Run<'_>, leader: &NodeCard, slot: u64, step: StepIndex) -> Option<NodeSet> {
     // A commit that changes the members can make a leader forget followers, even the one whose reply has just come.
-    let before = run.view_before(step, None)?;
+    let before = run.view_before(step)?;
     let peers = before.nodes.get(leader.id.index())?.node.peers.iter().chain(&leader.node.peers);
     let acknowledged = peers.filter(|peer| peer.matched >= slot).map(|peer| peer.node);
     let last_reply = run.step(step).sender().filter(|sender| leader.peer(*sender).is_none());
@@ -78,7 +81,7 @@ fn counted_replicas(run: &Run<'_>, leader: &NodeCard, slot: u64, step: StepIndex
     Some(acknowledged.chain(last_reply).chain(own).collect())
 }
 
-/// Explains how an entry outlasted its leader, until the one that has committed it took over.
+/// Explains how an entry outlasted the leader that appended it, up to the election of the leader that has committed it.
 fn explain_survival(run: &Run<'_>, account: &mut Account, entry: &Slot, commit: Commit) {
     let Some(win) = run.record.wins().rfind(|win| win.node == commit.leader && win.step <= commit.step) else {
         return;
@@ -86,7 +89,7 @@ fn explain_survival(run: &Run<'_>, account: &mut Account, entry: &Slot, commit: 
     account.cite([win.step]);
     if let Some(proposal) = run.record.proposal_of(entry) {
         replicas::explain_failed_replication(run, account, entry, win.step);
-        let at_win = run.view_after(win.step, Some(entry.index));
+        let at_win = run.view_of_slot_after(win.step, entry.index);
         account.add(at_win.map(|view| replicas::describe_past_holders(&view, win.node, entry)));
         let tenure = proposal.tenure_until(win.step);
         timeouts::explain_crash(run, account, &tenure);
@@ -109,16 +112,17 @@ fn explain_other_followers(run: &Run<'_>, account: &mut Account, commit: Commit,
     }
 }
 
-/// Whether a leader that had lost its commit index goes through the whole log once more. `after` shows the cluster
-/// right after that commit.
+/// The finding that a leader had lost its commit index in a restart, and so commits the whole log once more. `after`
+/// shows the cluster right after that commit.
 fn find_repeated_commit(run: &Run<'_>, Commit { step, leader, .. }: Commit, after: &DetailedView) -> Option<Finding> {
     let have_all_forgotten = after.nodes.iter().all(|card| card.id == leader || card.node.committed == 0);
-    let last = run.view_before(step, None)?.committed;
+    let last = run.view_before(step)?.committed;
     let has_restarted = run.record.last_restart(leader)? <= step;
     (have_all_forgotten && last > 0 && has_restarted).then_some(Finding::CommittedAgain { leader, last })
 }
 
-/// Explains if the entry has a retry that was not applied. If it is such a retry itself, that becomes the subject.
+/// If a request was appended twice and one of its entries is in this slot, explains that the second was skipped. If
+/// this slot has the second one, that becomes the subject.
 fn explain_skipped_retry(run: &Run<'_>, account: &mut Account, slot: u64) {
     let Some(retry) = serving::skipped_retries(run).find(|retry| retry.first == slot || retry.slot == slot) else {
         return;
@@ -135,7 +139,8 @@ fn explain_skipped_retry(run: &Run<'_>, account: &mut Account, slot: u64) {
     }
 }
 
-/// Explains how a committed entry has outlasted its leader.
+/// Explains how a committed entry has outlasted its leader: whether that crashed, and whether the next leader had the
+/// entry.
 fn explain_successor(run: &Run<'_>, account: &mut Account, entry: &Slot, Commit { step, leader, .. }: Commit) {
     let successor = run.record.wins().find(|win| win.step > step && win.predecessor == Some(leader));
     let tenure = Tenure { leader, steps: step..successor.map_or(run.end(), |win| win.step) };
@@ -146,11 +151,13 @@ fn explain_successor(run: &Run<'_>, account: &mut Account, entry: &Slot, Commit 
     }
 }
 
+/// Explains why no running node knows that a slot is committed: the commit index is not persistent, and a new leader
+/// needs an entry of its own to restore it.
 fn explain_forgotten_commit(run: &Run<'_>, account: &mut Account, slot: u64) {
     account.add(Finding::CommitUnknown(slot));
-    cite::add_rule(run, account, &[Mechanism::Persistence]);
+    cite::add_rule(run, account, Mechanism::Persistence);
     if let Some(no_own_entry) = replicas::find_missing_own_entry(run) {
         account.add(no_own_entry);
-        cite::add_rule(run, account, &[Mechanism::OwnEpoch]);
+        cite::add_rule(run, account, Mechanism::OwnEpoch);
     }
 }

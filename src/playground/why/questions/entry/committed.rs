@@ -1,6 +1,8 @@
 //! A slot that is committed: whether its entry stays, and what the node in question has there and knows of it.
 
-use super::{account_for_discarded_entry, commit, find_possible_future, note_missing_entry};
+use super::{
+    account_for_discarded_entry, account_for_recently_discarded_entry, commit, find_possible_future, note_missing_entry,
+};
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::EntryFate;
 use crate::playground::why::mechanisms::{cite, faults, other_protocols, progress, replicas};
@@ -10,8 +12,10 @@ use crate::protocol::view::{Landmark, Slot};
 use crate::protocol::{Awaited, Mechanism, Topic};
 use crate::types::{NodeId, NodeSet};
 
-pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
-    if let Some(card) = of
+/// `asked` is the node whose log the question names, if any. The subject is the first that applies: the entry was lost,
+/// that node has discarded another one here, it lags, or else the commit itself.
+pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Diagnosis {
+    if let Some(card) = asked
         && let Some(entry) = progress::superseded_entry(run.view, card.id, slot)
     {
         return diagnose_superseded(run, card, entry);
@@ -24,16 +28,16 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
         facts.add(other_protocols::find_adoption(run, entry));
     }
     note_commit(run, &mut facts, slot);
-    let loss = find_lost_entry(run, of, slot);
+    let loss = find_lost_entry(run, asked, slot);
     let safety = if loss.is_none() { assess_safety(run, slot) } else { None };
     facts.add(loss.clone().or(safety.clone()));
     faults::note_broken_assumptions(run, &mut facts);
 
-    let is_forgotten = of.is_none() && run.source.knows_committed(slot).is_none() && slot <= run.view.committed;
+    let is_forgotten = asked.is_none() && run.source.knows_committed(slot).is_none() && slot <= run.view.committed;
     if is_forgotten {
         facts.add(Finding::CommitUnknown(slot));
     }
-    if let Some(card) = of {
+    if let Some(card) = asked {
         note_knowledge(run, &mut facts, card, slot);
     } else {
         facts.add_all(other_protocols::find_blocked_nodes(run, run.nodes_where(&|card| card.node.last_slot == slot)));
@@ -41,10 +45,10 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
 
     let account = if let Some(loss) = loss {
         Some(account_for_lost_entry(run, &facts, slot, loss))
-    } else if let Some(mut discard) = account_for_discarded_entry(run, of, slot, false) {
+    } else if let Some(mut discard) = account_for_discarded_entry(run, asked, slot) {
         discard.mechanism.insert(0, Finding::CommittedInstead(slot));
         Some(discard)
-    } else if let Some(mut lag) = of.and_then(|card| lag::account_for_lag(run, &facts, card, slot)) {
+    } else if let Some(mut lag) = asked.and_then(|card| lag::account_for_lag(run, &facts, card, slot)) {
         lag.mechanism.insert(0, Finding::Committed(slot));
         Some(lag)
     } else {
@@ -68,15 +72,16 @@ fn note_commit(run: &Run<'_>, facts: &mut Facts, slot: u64) {
 
 // ---------------------------------------------------------------------------------------------------- whether it stays
 
-/// Whether a committed entry has been replaced or lost. This prefers to name the node `of`.
-fn find_lost_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Option<Finding> {
+/// The finding that a committed entry has been replaced or lost, which takes a broken assumption. If several nodes have
+/// replaced it, this prefers the `asked` one.
+fn find_lost_entry(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Option<Finding> {
     if run.assumptions_hold() {
         return None;
     }
     let Some((_, first)) = progress::committed_entry(run.view, slot) else {
         return (!run.view.has_compacted(slot)).then_some(Finding::Lost(slot));
     };
-    of.into_iter().chain(&run.view.nodes).find_map(|card| {
+    asked.into_iter().chain(&run.view.nodes).find_map(|card| {
         let entry = replacement_on(run, card, slot)?.clone();
         Some(Finding::Replaced { node: card.id, entry, first: first.text.clone() })
     })
@@ -86,7 +91,7 @@ fn find_lost_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Option<Fi
 fn replacement_on<'c>(run: &Run<'_>, card: &'c NodeCard, slot: u64) -> Option<&'c Slot> {
     let (_, original) = progress::committed_entry(run.view, slot)?;
     // A crash makes a node forget its commits.
-    let has_committed_earlier = run.record.commits.iter().any(|it| it.node == card.id && it.reaches(slot));
+    let has_committed_earlier = run.record.commits.iter().any(|commit| commit.node == card.id && commit.reaches(slot));
     let has_committed = card.node.applied >= slot || has_committed_earlier;
     card.slot(slot).filter(|own| has_committed && own.digest != original.digest)
 }
@@ -104,6 +109,8 @@ fn assess_safety(run: &Run<'_>, slot: u64) -> Option<Finding> {
     find_possible_future(run, holder.id, entry, EntryFate::Overwritten)
 }
 
+/// The account of a committed entry that is gone, as `loss` says. It blames the disks that lost the entry, or else the
+/// first broken assumption.
 fn account_for_lost_entry(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding) -> Account {
     let mut account = Account::from_facts(run, "replaced", facts);
     account.leading_facts.clear();
@@ -121,40 +128,47 @@ fn account_for_lost_entry(run: &Run<'_>, facts: &Facts, slot: u64, loss: Finding
 
 // ---------------------------------------------------------------------------------------------------- one node
 
-/// A node still has an entry, although another one is committed in its slot.
+/// Diagnoses a node that still has an entry, although another one is committed in its slot.
 fn diagnose_superseded(run: &Run<'_>, card: &NodeCard, entry: &Slot) -> Diagnosis {
     let slot = entry.index;
     let mut facts = Facts::default();
     let superseded = progress::note_superseded(run, &mut facts, card.id, entry);
-    facts.add(
-        progress::committed_entry(run.view, slot)
-            .and_then(|(_, winner)| other_protocols::find_free_proposal(run, winner)),
-    );
+    if let Some((_, committed)) = progress::committed_entry(run.view, slot) {
+        facts.add(other_protocols::find_free_proposal(run, committed));
+    }
     if card.up {
         note_knowledge(run, &mut facts, card, slot);
     } else {
         facts.add(Finding::KeptWhileDown { node: card.id, slot });
     }
-    let account = account_for_discarded_entry(run, Some(card), slot, superseded.is_some())
-        .or_else(|| account_for_superseded_entry(run, superseded?, card.id, entry));
+    let account = match superseded {
+        Some(headline) => account_for_recently_discarded_entry(run, Some(card), slot)
+            .or_else(|| account_for_superseded_entry(run, headline, card.id, entry)),
+        None => account_for_discarded_entry(run, Some(card), slot),
+    };
     Diagnosis::new(run, account, facts)
 }
 
+/// The account of how another entry came to be committed in the place of a Raft node's `entry`. `None` if that commit
+/// is older than the record.
 fn account_for_superseded_entry(run: &Run<'_>, headline: Finding, node: NodeId, entry: &Slot) -> Option<Account> {
-    let committed = run.record.commit_step(entry.index).filter(|_| run.elects_by_votes())?;
+    if !run.elects_by_votes() {
+        return None;
+    }
+    let committed = run.record.commit_step(entry.index)?;
     let mut account = Account::since_step(run, Some(committed), Situation::Overwritten(EntryName::of(entry)), headline);
     if run.assumptions_hold() {
         account.opening.push(Finding::NeverCommitted { node, slot: entry.index });
     }
     overwrite::explain_overwrite(run, &mut account, node, entry, committed);
-    cite::add_rule(run, &mut account, &[Mechanism::Conflict]);
+    cite::add_rule(run, &mut account, Mechanism::Conflict);
     Some(account)
 }
 
 /// Notes whether a node knows that an entry is committed, and what keeps it from learning that.
 fn note_knowledge(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, slot: u64) {
     let node = card.id;
-    // What such a node knows is about its own entry.
+    // A node that has committed a different entry knows only of that one.
     if replacement_on(run, card, slot).is_some() {
         return;
     }
@@ -174,7 +188,7 @@ fn note_knowledge(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, slot: u64) 
         return;
     }
 
-    facts.add(progress::not_member(run, node));
+    facts.add(progress::find_non_member(run, node));
     facts.cite(run.record.arrival_of_slot(node, slot));
     match run.latest_leader() {
         Some(leader) if leader.id == node => progress::note_uncommitted(run, facts, Some(node), slot),

@@ -17,20 +17,26 @@ use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run};
 use crate::protocol::view::Slot;
 use crate::types::NodeId;
 
-/// `of` is the node whose log is meant. The view must show this slot.
-pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
+/// `asked` is the node whose log the question names, if any. The view must show this slot.
+pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Diagnosis {
     if slot <= run.view.committed || progress::committed_entry(run.view, slot).is_some() {
-        committed::diagnose(run, of, slot)
+        committed::diagnose(run, asked, slot)
     } else {
-        uncommitted::diagnose(run, of, slot)
+        uncommitted::diagnose(run, asked, slot)
     }
 }
 
-/// `None` unless the node in question has discarded an entry in this slot. What it has discarded long ago is no news
-/// while its present entry `is_in_doubt`.
-fn account_for_discarded_entry(run: &Run<'_>, of: Option<&NodeCard>, slot: u64, is_in_doubt: bool) -> Option<Account> {
-    let account = overwrite::account_for_overwrite(run, of?.id, Some(slot))?;
-    (!is_in_doubt || run.record.is_still_current(account.steps[0])).then_some(account)
+/// The account of how the `asked` node has discarded an entry in this slot. `None` if it has not.
+fn account_for_discarded_entry(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Option<Account> {
+    overwrite::account_for_overwrite(run, asked?.id, Some(slot))
+}
+
+/// Like [`account_for_discarded_entry`], but only if that has just happened. While the node's present entry is in
+/// doubt, that entry matters more than one which it discarded long ago.
+fn account_for_recently_discarded_entry(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Option<Account> {
+    let account = account_for_discarded_entry(run, asked, slot)?;
+    let discarded_in = account.steps[0];
+    run.record.is_still_current(discarded_in).then_some(account)
 }
 
 /// Looks for a schedule in which the entry of `holder` meets this fate.

@@ -1,7 +1,9 @@
 //! A slot that no node has known to be committed: whether its entry can still be overwritten, what its commit is
 //! waiting for, and who can still commit it.
 
-use super::{account_for_discarded_entry, find_possible_future, note_missing_entry};
+use super::{
+    account_for_discarded_entry, account_for_recently_discarded_entry, find_possible_future, note_missing_entry,
+};
 use crate::playground::view::lookup::holders_of;
 use crate::playground::view::{MessageCard, NodeCard};
 use crate::playground::why::futures::EntryFate;
@@ -10,23 +12,25 @@ use crate::playground::why::mechanisms::{
 };
 use crate::playground::why::subjects::overwrite;
 use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Proposal, Run, Situation, Tenure};
-use crate::protocol::view::{Shape, Slot};
+use crate::protocol::view::Slot;
 use crate::protocol::{Mechanism, Point, Topic, UncommittedEntry};
 use crate::types::{NodeId, NodeSet};
 
-pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
-    let asked_node = of.map(|card| card.id);
-    let lacking = of.filter(|card| card.slot(slot).is_none()).map(|card| card.id);
+/// Notes whether the entry in this slot can be overwritten, why it is not committed, and whether it still can be.
+/// `asked` is the node whose log the question names, if any.
+pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Diagnosis {
+    let asked_node = asked.map(|card| card.id);
+    let lacking = asked.filter(|card| card.slot(slot).is_none()).map(|card| card.id);
     let mut facts = Facts::default();
     if let Some(node) = lacking {
         note_missing_entry(run, &mut facts, node, slot);
     }
     let chosen_by = progress::note_chosen(run, &mut facts, slot);
     let Some((holder, entry)) = entry_in_question(run, asked_node, slot) else {
-        return diagnose_empty_slot(run, facts, of, slot);
+        return diagnose_empty_slot(run, facts, asked, slot);
     };
 
-    // The guarantee for a chosen command leaves nothing to search for.
+    // In Paxos, a command can be chosen before any node knows that. Its guarantee leaves nothing to search for.
     let is_chosen = run.assumptions_hold() && !nodes_with_command(run, entry).and(chosen_by).is_empty();
     let mut safety = None;
     if is_chosen {
@@ -41,17 +45,18 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     let viewpoint = if run.source.decides_slots_separately() { asked_node } else { Some(holder) };
     progress::note_uncommitted(run, &mut facts, viewpoint, slot);
 
-    // These come after the reason, which must be among the first sentences.
+    // These come after the reason for the wait, which must be among the first sentences.
     facts.add(find_possible_future(run, holder, entry, EntryFate::Committed));
     note_other_entries(run, &mut facts, holder, entry);
     faults::note_broken_assumptions(run, &mut facts);
 
-    let mut account = account_for_discarded_entry(run, of, slot, true);
+    let mut account = account_for_recently_discarded_entry(run, asked, slot);
     if account.is_none() && run.elects_by_votes() {
-        let pending = account.insert(account_for_pending_entry(run, &facts, holder, entry, safety));
+        let mut pending = account_for_pending_entry(run, &facts, holder, entry, safety);
         if let Some(node) = lacking {
             pending.opening.insert(1, Finding::LacksEntry { node, slot });
         }
+        account = Some(pending);
     }
     let mut diagnosis = Diagnosis::new(run, account, facts);
 
@@ -59,25 +64,25 @@ pub(super) fn diagnose(run: &Run<'_>, of: Option<&NodeCard>, slot: u64) -> Diagn
     let leader_has_entry = run.latest_leader().is_some_and(|leader| nodes_with_command(run, entry).contains(leader.id));
     if !leader_has_entry {
         let since = run.record.arrival_of_slot(holder, slot).unwrap_or(0);
-        other_protocols::explain_abort(run, &mut diagnosis.account, since..run.end(), &|own| {
-            own.digest == entry.digest
-        });
+        let is_this_entry = |aborted: &Slot| aborted.digest == entry.digest;
+        other_protocols::explain_abort(run, &mut diagnosis.account, since..run.end(), &is_this_entry);
     } else if !run.has_epochs() {
         // A count such as "2 of 3 servers" would otherwise read as enough.
-        cite::add_rule(run, &mut diagnosis.account, &[Mechanism::Commit]);
+        cite::add_rule(run, &mut diagnosis.account, Mechanism::Commit);
     }
     diagnosis
 }
 
-fn diagnose_empty_slot(run: &Run<'_>, mut facts: Facts, of: Option<&NodeCard>, slot: u64) -> Diagnosis {
+/// Completes the `facts` for a slot in which no node has an entry, and explains what became of any earlier entry there.
+fn diagnose_empty_slot(run: &Run<'_>, mut facts: Facts, asked: Option<&NodeCard>, slot: u64) -> Diagnosis {
     facts.add(Finding::NoEntry(slot));
     // A Multi-Paxos leader keeps its proposals outside its slots, so it may be working on one that no node has.
     if run.source.decides_slots_separately() || slot <= run.view.last_slot {
-        progress::note_uncommitted(run, &mut facts, of.map(|card| card.id), slot);
+        progress::note_uncommitted(run, &mut facts, asked.map(|card| card.id), slot);
     }
     faults::note_broken_assumptions(run, &mut facts);
 
-    let account = account_for_discarded_entry(run, of, slot, false).unwrap_or_else(|| {
+    let account = account_for_discarded_entry(run, asked, slot).unwrap_or_else(|| {
         let mut account = Account::from_facts(run, "state", &facts);
         overwrite::explain_failed_entry(run, &mut account, slot, None);
         other_protocols::explain_abort(run, &mut account, 0..run.end(), &|entry| entry.index == slot);
@@ -103,6 +108,7 @@ fn nodes_with_command(run: &Run<'_>, entry: &Slot) -> NodeSet {
     run.nodes_where(&|card| card.slot(entry.index).is_some_and(|own| own.digest == entry.digest))
 }
 
+/// Notes which nodes have a different entry in the slot of this one, which `node` has.
 fn note_other_entries(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Slot) {
     for card in &run.view.nodes {
         let Some(other) = card.slot(entry.index).filter(|other| other.digest != entry.digest) else { continue };
@@ -111,7 +117,7 @@ fn note_other_entries(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Sl
             nodes: nodes_with_command(run, other),
             slot: entry.index,
             command: other.text.clone(),
-            // In given logs, entries differ in nothing else.
+            // In the logs that a scenario starts with, two entries can differ only in their terms.
             term: (run.elects_by_votes() && other.text == entry.text).then_some(other.epoch.number),
         });
     }
@@ -119,27 +125,29 @@ fn note_other_entries(run: &Run<'_>, facts: &mut Facts, node: NodeId, entry: &Sl
 
 /// The protocol's argument that the entry of `holder` is never overwritten, if it has one.
 fn find_safety_proof(run: &Run<'_>, holder: NodeId, slot: u64) -> Option<Finding> {
-    let is_writing = run.view.nodes.iter().any(|card| card.unflushed > 0);
+    // The argument reads the logs, and a crash could take back what is not on disk yet.
+    let is_writing = run.view.nodes.iter().any(|card| card.is_writing());
     if is_writing || !run.assumptions_hold() {
         return None;
     }
-    let changes_log = |message: &&MessageCard| {
-        message.lost.is_none() && !message.reply && matches!(message.shape, Shape::Square | Shape::Block)
-    };
+    // Entries that are still in flight could overwrite it, so the protocol needs their terms.
+    let changes_log = |message: &&MessageCard| message.lost.is_none() && message.carries_log();
     let epochs = run.view.messages.iter().filter(changes_log).filter_map(|message| message.epoch.as_ref());
     let terms_in_flight: Vec<u64> = epochs.map(|epoch| epoch.number).collect();
     let entry = UncommittedEntry { holder, slot, committed: run.view.committed, terms_in_flight: &terms_in_flight };
     Facts::from(run.source.claims(Topic::Safe(entry))).list.pop()
 }
 
-/// `None` for a protocol without an election timer, with which the search makes a node lead.
+/// The finding that an entry can be overwritten, or that the search found no way to. `None` for a protocol without an
+/// election timer, which the search needs to make a node lead.
 pub(crate) fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) -> Option<Finding> {
     run.words.main_timer?;
     find_possible_future(run, node, entry, EntryFate::Overwritten)
         .or(Some(Finding::NoOverwriteFound { node, slot: entry.index }))
 }
 
-/// What the entry of a Raft node waits for. `safety` says whether it can be overwritten.
+/// The account of what the entry of a Raft node waits for. `safety` says whether it can be overwritten. Only if the
+/// entry is stuck does its subject make experiments look for a fault.
 fn account_for_pending_entry(
     run: &Run<'_>,
     facts: &Facts,
@@ -190,13 +198,14 @@ fn account_for_pending_entry(
     account
 }
 
-/// Explains if the leader that appended an uncommitted entry has lost its office, and who has taken over.
+/// If the leader that appended an uncommitted entry has stopped leading, explains why the entry did not spread, how
+/// that leader was lost, and who has taken over.
 fn explain_loss_of_proposer(run: &Run<'_>, account: &mut Account, proposal: Proposal, entry: &Slot) -> Option<()> {
     let tenure = Tenure { leader: proposal.leader, steps: proposal.step..run.end() };
     replicas::explain_failed_replication(run, account, entry, run.record.step_ending(&tenure)?);
     timeouts::explain_crash(run, account, &tenure);
     timeouts::explain_resignation(run, account, &tenure);
-    let win = run.record.last_win_before(run.end()).filter(|win| win.epoch > entry.epoch.number)?;
+    let win = run.record.latest_win().filter(|win| win.epoch > entry.epoch.number)?;
     account.add(election::describe_win(run, win));
     Some(())
 }

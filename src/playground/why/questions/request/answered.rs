@@ -17,7 +17,7 @@ use crate::protocol::view::AppliedRequest;
 use crate::protocol::{Mechanism, Point, Topic};
 use crate::types::NodeId;
 
-/// `arrival` is the step in which the client got the answer.
+/// Notes where the answer came from, which the client got in the step `arrival`.
 pub(super) fn diagnose(
     run: &Run<'_>,
     name: RequestName,
@@ -25,7 +25,7 @@ pub(super) fn diagnose(
     original: Option<&Original<'_>>,
 ) -> Diagnosis {
     let mut facts = Facts::default();
-    cite::note_step(run, &mut facts, arrival, None);
+    cite::note_events(run, &mut facts, arrival);
     if run.step(arrival).has(kind!(RequestFailed)) {
         facts.add(Finding::OutcomeUnknown(name));
         note_entry(run, &mut facts, name);
@@ -41,7 +41,8 @@ pub(super) fn diagnose(
     Diagnosis::new(run, account, facts)
 }
 
-/// A wrong result takes precedence over one that is only unknown or late.
+/// The most important subject about an answered request. A wrong result takes precedence over one that is only unknown
+/// or late.
 fn account_for_answer(
     run: &Run<'_>,
     facts: &Facts,
@@ -101,7 +102,7 @@ fn note_execution(run: &Run<'_>, facts: &mut Facts, request: RequestName, arriva
         facts.add(Finding::AnswerBrokeGuarantee(request));
     }
 
-    // A read from the store has no slot of its own.
+    // The request ran twice if it was also applied in an earlier slot. A read from the store has no slot of its own.
     if applied.in_log
         && let Some(first) =
             run.record.first_execution(Some(request.origin())).filter(|first| first.applied.slot < slot)
@@ -132,7 +133,7 @@ fn find_answering_execution<'a>(
     for index in (0..=run.record.sending_step(arrival)?).rev() {
         for (node, applied) in &run.step(index).applied {
             let is_same_request = *node == sender && applied.request.origin == Some(request.origin());
-            if is_same_request && applied.outcome.as_ref().is_some_and(|own| outcome_text(own) == *outcome) {
+            if is_same_request && applied.outcome.as_ref().is_some_and(|result| outcome_text(result) == *outcome) {
                 return Some((index, *node, applied));
             }
         }
@@ -152,7 +153,8 @@ fn breaks_guarantee(run: &Run<'_>, given: StepIndex, arrived: StepIndex) -> bool
     }
 }
 
-/// Notes the earlier command that explains the outcome.
+/// Notes the last earlier change of the same key, if that explains the outcome of a request: the value of a get, or an
+/// error because the key exists or is missing.
 fn note_earlier_command(run: &Run<'_>, facts: &mut Facts, applied: &AppliedRequest) {
     let Some(key) = applied.request.command.key() else { return };
     let rule = match (&applied.request.command, &applied.outcome) {
@@ -171,7 +173,8 @@ fn note_earlier_command(run: &Run<'_>, facts: &mut Facts, applied: &AppliedReque
     // Older slots are in the record only if a node applied them again, so they may have gaps.
     let recorded_slots = run.record.committed_before + 1..before;
     let key = key.to_string();
-    match run.record.executions().rfind(|it| recorded_slots.contains(&it.applied.slot) && changes_key(&it.applied)) {
+    let mut executions = run.record.executions();
+    match executions.rfind(|earlier| recorded_slots.contains(&earlier.applied.slot) && changes_key(&earlier.applied)) {
         Some(earlier) => {
             let command = earlier.applied.request.command.clone();
             let own = earlier.applied.request.origin == applied.request.origin;
@@ -185,7 +188,7 @@ fn note_earlier_command(run: &Run<'_>, facts: &mut Facts, applied: &AppliedReque
 
 // ---------------------------------------------------------------------------------------------------- subjects
 
-/// `None` unless the request ran twice.
+/// The account of a request that ran twice. `None` if it did not.
 fn account_for_repeated_execution(
     run: &Run<'_>,
     facts: &Facts,
@@ -197,18 +200,19 @@ fn account_for_repeated_execution(
     let situation = if has_failed { Situation::Failed(request.name()) } else { Situation::Late(request.name()) };
     let mut account = Account::new(situation, answered, first_fact!(facts, AppliedTwice { .. })?);
     account.cite(run.record.answer_and_request_steps(request));
-    let own = run.record.executions().filter(|it| it.applied.request.origin == request.request.origin);
-    account.cite(own.map(|execution| execution.step));
+    let executions =
+        run.record.executions().filter(|execution| execution.applied.request.origin == request.request.origin);
+    account.cite(executions.map(|execution| execution.step));
     account.add(first_fact!(facts, MessageLost { .. }));
     cite::quote_last_event(run, &mut account, kind!(RequestAnswered), run.record.steps_of_request(request));
     if request.retries > 0 {
-        cite::add_rule(run, &mut account, &[Mechanism::Retry]);
+        cite::add_rule(run, &mut account, Mechanism::Retry);
     }
-    account.add(facts.first_statement(&[Point::NoSessions]).or_else(|| cite::rule_for(run, Mechanism::Repetition)));
+    account.add(facts.statement(Point::NoSessions).or_else(|| cite::rule_for(run, Mechanism::Repetition)));
     Some(account)
 }
 
-/// `None` unless the request got no result, although its client no longer waits.
+/// The account of a request that got no result, although its client no longer waits. `None` if it got one.
 fn account_for_failed_request(
     run: &Run<'_>,
     facts: &Facts,
@@ -224,11 +228,12 @@ fn account_for_failed_request(
     if let Some(unknown) = first_fact!(facts, OutcomeUnknown(_)) {
         account.leading_facts.clear();
         account.add(unknown);
-        account.add(facts.first_statement(&[Point::AcceptsMissing]).or_else(|| cite::rule_for(run, Mechanism::Commit)));
+        account.add(facts.statement(Point::AcceptsMissing).or_else(|| cite::rule_for(run, Mechanism::Commit)));
     }
     Some(account)
 }
 
+/// The account of a request that was answered correctly and in time: the facts, and anything unusual on its way.
 fn account_for_timely_answer(run: &Run<'_>, facts: &Facts, request: &LoggedRequest, answered: Stamp) -> Account {
     let mut account = Account::from_facts(run, "answered", facts);
     account.began = answered;
@@ -241,11 +246,14 @@ fn account_for_timely_answer(run: &Run<'_>, facts: &Facts, request: &LoggedReque
     account.add_all(timing::find_slow_messages(run, during.start..arrival));
     late::explain_slow_replication(run, &mut account, request);
     account.add(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)));
+    // A read that asks no other node succeeds even while the leader has no majority.
     if serving::unchecked_read(run, request).is_some()
         && let Some(win) = run.record.last_win_before(arrival)
     {
         account.add(reach::find_past_minority(run, win.node, during).map(Finding::ReachesMinority));
     }
-    cite::add_rule(run, &mut account, serving::read_mechanism(run, request).as_slice());
+    if let Some(mechanism) = serving::read_mechanism(run, request) {
+        cite::add_rule(run, &mut account, mechanism);
+    }
     account
 }

@@ -28,18 +28,19 @@ pub(super) fn last_client_event<'a>(
     request: &LoggedRequest,
     kind: EventKind,
 ) -> Option<(StepIndex, &'a LoggedEvent)> {
-    let is_it = |event: &&LoggedEvent| kind(&event.data) && event.line.who == Some(request.client.into());
+    let matches = |event: &&LoggedEvent| kind(&event.data) && event.line.who == Some(request.client.into());
     let during = run.record.steps_of_request(request);
-    during.rev().find_map(|index| Some((index, run.step(index).events.iter().find(is_it)?)))
+    during.rev().find_map(|index| Some((index, run.step(index).events.iter().find(matches)?)))
 }
 
-/// `appends` is not empty. `waiting` is false if the node no longer tries to commit them.
+/// The finding that a node has appended a request in these steps, of which there is at least one. `waiting` is false if
+/// the node no longer tries to commit it.
 pub(super) fn describe_appends(run: &Run<'_>, node: NodeId, appends: &[StepIndex], waiting: bool) -> Finding {
     let first = run.step(appends[0]).proposed_slot().unwrap_or(0);
     Finding::Appended { node, count: appends.len() as u64, first, waiting }
 }
 
-/// Explains if a leader has appended a request while it reached no majority. Returns whether one has.
+/// If a leader has appended a request while it reached no majority, explains that. Returns whether one has.
 pub(super) fn explain_append_without_majority(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> bool {
     let end = run.record.steps_of_request(request).end;
     for node in run.all_nodes().iter() {
@@ -51,14 +52,16 @@ pub(super) fn explain_append_without_majority(run: &Run<'_>, account: &mut Accou
         let committed = commits.find(|commit| commit.node == node && commit.reaches(slot));
         let during = first..committed.map_or(end, |commit| commit.step.min(end));
         let Some(minority) = reach::find_past_minority(run, node, during) else { continue };
-        account.add(describe_appends(run, node, &appends, false));
+        let is_still_waiting = false;
+        account.add(describe_appends(run, node, &appends, is_still_waiting));
         account.add_and_cite(first, Finding::ReachesMinority(minority));
         return true;
     }
     false
 }
 
-/// Explains the last loss of a message after which the client timed out, or else the last attempt that failed.
+/// Explains the last loss of a message after which the client timed out, or else the last attempt that failed. `None`
+/// if no attempt has failed.
 pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
     if let Some((timed_out, _)) = last_client_event(run, request, kind!(RequestTimedOut))
         && let Some((index, id)) = last_lost_message(run, request, timed_out)
@@ -66,7 +69,7 @@ pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, reque
         account.cite([index, timed_out]);
         explain_redirection(run, account, request, index);
         account.add(faults::describe_lost_message(run, id, index));
-        cite::add_rule(run, account, &[Mechanism::Retry]);
+        cite::add_rule(run, account, Mechanism::Retry);
         return Some(());
     }
 
@@ -80,16 +83,16 @@ pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, reque
         };
         let at = run.step(index).at;
         account.add_and_cite(index, Finding::AttemptFailed { client: request.client, node, failure, at });
-        cite::add_rule(run, account, &[mechanism]);
+        cite::add_rule(run, account, mechanism);
         return Some(());
     }
     None
 }
 
-/// Explains how a request was last redirected or forwarded, up to a step.
+/// Quotes the last redirection or forwarding of a request, up to and including the step `end`.
 pub(super) fn explain_redirection(run: &Run<'_>, account: &mut Account, request: &LoggedRequest, end: StepIndex) {
     let client = Some(request.client.into());
-    let detour_in = |index: StepIndex| {
+    let redirection_in = |index: StepIndex| {
         let event = run.step(index).events.iter().find(|event| match event.data {
             EventData::RequestRedirected { .. } => event.line.who == client,
             EventData::RequestForwarded { .. } => run.record.requester(index) == client,
@@ -97,16 +100,16 @@ pub(super) fn explain_redirection(run: &Run<'_>, account: &mut Account, request:
         })?;
         Some(Finding::quote(run.step(index), event))
     };
-    account.add((run.record.steps_of_request(request).start..=end).rev().find_map(detour_in));
+    account.add((run.record.steps_of_request(request).start..=end).rev().find_map(redirection_in));
 }
 
-/// The last attempt of a request, or result of it, that was lost up to the step `end`, with the step of its loss.
+/// The last lost message that carried this request or its result, up to the step `end`, with the step of its loss.
 fn last_lost_message(run: &Run<'_>, request: &LoggedRequest, end: StepIndex) -> Option<(StepIndex, MessageId)> {
     let during = run.record.steps_of_request(request).start..=end;
     let client = Process::Client(request.client);
 
     // An earlier request of the client can still have had a message on its way.
-    let is_own = |id: MessageId, lost_in: StepIndex| {
+    let belongs_to_request = |id: MessageId, lost_in: StepIndex| {
         let Some(sent_in) = run.record.sent_in(id, lost_in) else { return false };
         let sending = run.step(sent_in);
         let passes_it_on =
@@ -117,7 +120,7 @@ fn last_lost_message(run: &Run<'_>, request: &LoggedRequest, end: StepIndex) -> 
     };
 
     during.clone().rev().find_map(|index| {
-        let &(id, _) = run.step(index).lost.iter().find(|(id, _)| is_own(*id, index))?;
+        let &(id, _) = run.step(index).lost.iter().find(|(id, _)| belongs_to_request(*id, index))?;
         Some((index, id))
     })
 }

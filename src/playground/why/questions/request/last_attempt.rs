@@ -16,42 +16,44 @@ struct Arrival {
 
 /// Notes what became of the request that the client sent last, and of the response to it.
 ///
-/// If it is pending, earlier facts have shown that a node is still working on the request. Then no response is due,
-/// and only the way of the request is told.
-pub(super) fn note_last_attempt(run: &Run<'_>, facts: &mut Facts, client: ClientId, logged: &EntryStatus) {
-    let Some((first, end)) = follow_request(run, facts, client) else { return };
-    if logged.is_pending {
-        follow_read_index(run, facts, end);
+/// If the entry is pending, earlier facts have shown that a node is still working on the request. Then no response is
+/// due, and only the path of the request is noted.
+pub(super) fn note_last_attempt(run: &Run<'_>, facts: &mut Facts, client: ClientId, status: &EntryStatus) {
+    let Some((first_arrival, last_arrival)) = follow_request(run, facts, client) else { return };
+    if status.is_pending {
+        follow_read_index(run, facts, last_arrival);
         return;
     }
-    let node = end.node;
-    let arrival = run.step(end.step);
-    let is_busy = arrival.has(kind!(Busy));
-    let is_rejected = is_busy || arrival.has(kind!(RedirectSent | RedirectFailed));
-    let is_forwarded = first.step != end.step;
+    let Arrival { step, node } = last_arrival;
+    let is_busy = run.step(step).has(kind!(Busy));
+    let is_rejected = is_busy || run.step(step).has(kind!(RedirectSent | RedirectFailed));
+    let is_forwarded = first_arrival.step != step;
     if is_forwarded && is_rejected {
-        cite::note_step(run, facts, end.step, None);
+        cite::note_events(run, facts, step);
     }
 
-    let responses = || sent_since(run, end.step).map(|message| message.id).filter(|id| id.to == client.into());
+    let responses = || sent_since(run, step).map(|message| message.id).filter(|id| id.to == client.into());
     let mut from_node = responses().filter(|id| id.from == node.into());
     // A rejection is sent at once, so it is the node's first message. Otherwise its latest one counts.
-    let response = if is_rejected { from_node.next() } else { from_node.next_back() };
-    if let Some(id) = response.or_else(|| responses().next_back()) {
+    let own_response = if is_rejected { from_node.next() } else { from_node.next_back() };
+    if let Some(id) = own_response.or_else(|| responses().next_back()) {
         follow_message(run, facts, id);
         // If a response has arrived and the client still waits, it has ignored that.
         if run.record.arrival_of(id).is_some() {
-            facts.add(match response.is_some() && first.node != node {
-                true => Finding::RefusalIgnored { client, id, asked: first.node },
-                false => Finding::AnswerIgnored { client, id },
+            let asked = first_arrival.node;
+            let is_from_forwarded_node = own_response.is_some() && asked != node;
+            facts.add(if is_from_forwarded_node {
+                Finding::RefusalIgnored { client, id, asked }
+            } else {
+                Finding::AnswerIgnored { client, id }
             });
         }
     }
     if is_busy {
         faults::note_claims(run, facts, run.source.claims(Topic::Busy(node)));
     }
-    if response.is_none() {
-        note_no_response(run, facts, client, end, logged);
+    if own_response.is_none() {
+        note_no_response(run, facts, client, last_arrival, status);
     }
 }
 
@@ -66,12 +68,13 @@ fn follow_request(run: &Run<'_>, facts: &mut Facts, client: ClientId) -> Option<
     facts.cite([sent]);
 
     let first = follow_message(run, facts, run.step(sent).first_sent_by(sender)?)?;
-    let mut end = first;
-    while run.step(end.step).has(kind!(RequestForwarded)) {
-        cite::note_step(run, facts, end.step, None);
-        end = follow_message(run, facts, run.step(end.step).first_sent_by(end.node.into())?)?;
+    let mut last = first;
+    while run.step(last.step).has(kind!(RequestForwarded)) {
+        cite::note_events(run, facts, last.step);
+        let forwarded = run.step(last.step).first_sent_by(last.node.into())?;
+        last = follow_message(run, facts, forwarded)?;
     }
-    Some((first, end))
+    Some((first, last))
 }
 
 /// A follower that gets a read asks the leader for the read index. If it still lacks the one that it asked for on this
@@ -103,11 +106,11 @@ fn sent_since<'a>(run: &Run<'a>, since: StepIndex) -> impl DoubleEndedIterator<I
 }
 
 /// Notes why a node that received a request has sent no response: it has forgotten the request, or is still waiting.
-fn note_no_response(run: &Run<'_>, facts: &mut Facts, client: ClientId, arrival: Arrival, logged: &EntryStatus) {
+fn note_no_response(run: &Run<'_>, facts: &mut Facts, client: ClientId, arrival: Arrival, status: &EntryStatus) {
     let Arrival { step, node } = arrival;
-    cite::note_step(run, facts, step, None);
+    cite::note_events(run, facts, step);
     if let Some(index) = (step + 1..run.end()).find(|index| forgets_requests(run.step(*index), node)) {
-        cite::note_step(run, facts, index, None);
+        cite::note_events(run, facts, index);
         return facts.add(Finding::Abandoned { client, node, at: run.step(index).at });
     }
 
@@ -115,9 +118,9 @@ fn note_no_response(run: &Run<'_>, facts: &mut Facts, client: ClientId, arrival:
     if let Some(slot) = run.step(step).proposed_slot() {
         progress::note_uncommitted(run, facts, Some(node), slot);
     }
-    // Such a protocol says nothing about the request.
+    // A protocol that reports no elections says nothing about the request either, so we list what could be in the way.
     if !run.words.has_elections() {
-        facts.add(Finding::Unanswered { client, node, at: run.step(step).at, logged: logged.place.is_some() });
+        facts.add(Finding::Unanswered { client, node, at: run.step(step).at, logged: status.place.is_some() });
         faults::note_stopped(run, facts, NodeSet::only(node));
         faults::note_unreachable(run, facts, node, run.all_nodes());
     }

@@ -14,9 +14,11 @@ use crate::playground::why::{
     first_fact, kind,
 };
 use crate::protocol::Mechanism;
+use crate::protocol::view::Slot;
 use crate::types::{NodeId, Span};
 
-/// `None` if the request was answered in time and without a notable wait, got no result, or began before the record.
+/// The account of a request that was answered late, or after a notable wait or a lost or slow message. `None` if it was
+/// not, got no result, or began before the record.
 pub(super) fn account_for_late_answer(run: &Run<'_>, facts: &Facts, request: &LoggedRequest) -> Option<Account> {
     let (outcome, answered) = request.result()?;
     let took = request.duration()?;
@@ -36,13 +38,12 @@ pub(super) fn account_for_late_answer(run: &Run<'_>, facts: &Facts, request: &Lo
 
     let mut account = Account::new(Situation::Late(request.name()), late_since(run, request), headline);
     account.cite([arrival, sent]);
-    other_protocols::explain_abort(run, &mut account, sent..arrival, &|entry| {
-        entry.text == request.command().to_string()
-    });
-    if let Some(Finding::Applied { slot, .. }) = first_fact!(facts, Applied { .. }) {
-        account.add(
-            progress::committed_entry(run.view, slot).and_then(|(_, entry)| other_protocols::find_adoption(run, entry)),
-        );
+    let has_its_command = |entry: &Slot| entry.text == request.command().to_string();
+    other_protocols::explain_abort(run, &mut account, sent..arrival, &has_its_command);
+    if let Some(Finding::Applied { slot, .. }) = first_fact!(facts, Applied { .. })
+        && let Some((_, entry)) = progress::committed_entry(run.view, slot)
+    {
+        account.add(other_protocols::find_adoption(run, entry));
     }
     explain_delay(run, facts, &mut account, request);
     if let Some(retry) = serving::skipped_retry_of(run, request) {
@@ -67,26 +68,31 @@ fn count_attempts(request: &LoggedRequest, steps: &[StepRecord]) -> u64 {
     attempt_numbers.max().unwrap_or(1)
 }
 
-/// Explains what held a request up in the steps before its answer.
+/// Explains what held a request up before its answer: a leader without a majority, a failed attempt, a new leader, slow
+/// replication, a transfer or slow messages. It ends with the general rule behind the longest wait.
 fn explain_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest) {
     let mut during = run.record.steps_of_request(request);
+    // The last of these steps is the answer itself.
     during.end -= 1;
     let was_appended_without_majority = explain_append_without_majority(run, account, request);
     explain_leader_without_majority(run, account, during.clone());
 
-    // While there is no leader, a client can also be waiting for one that will never answer.
     let wait = notable_wait(run, request);
     let awaited = wait.map(|wait| wait.awaited);
     let lacked_leader = matches!(awaited, Some(WaitedFor::Leader | WaitedFor::Restart(_)));
     let has_timed_out = last_client_event(run, request, kind!(RequestTimedOut)).is_some();
-    if (lacked_leader && has_timed_out) || (wait.is_none() && !was_appended_without_majority) {
+    // While there is no leader, a client can also be waiting for one that will never answer.
+    let has_asked_lost_leader = lacked_leader && has_timed_out;
+    let is_unexplained = wait.is_none() && !was_appended_without_majority;
+    if has_asked_lost_leader || is_unexplained {
         explain_failed_attempt(run, account, request);
     }
 
     // A new leader is what ends most waits. Then it is not for lack of replicas that a commit had to wait.
     let has_new_leader = explain_new_leader(run, facts, account, request).is_some();
-    let is_replication_told = !has_new_leader && explain_slow_replication(run, account, request).is_some();
-    if !(is_replication_told && matches!(awaited, Some(WaitedFor::Commit(_)))) {
+    let is_replication_explained = !has_new_leader && explain_slow_replication(run, account, request).is_some();
+    let is_wait_explained = is_replication_explained && matches!(awaited, Some(WaitedFor::Commit(_)));
+    if !is_wait_explained {
         account.add(wait.map(Finding::Waited));
     }
     election::explain_failed_transfer(run, account, during.clone());
@@ -94,22 +100,23 @@ fn explain_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &
 
     if let Some(confirmation @ (Mechanism::ReadIndex | Mechanism::FollowerRead)) = serving::read_mechanism(run, request)
     {
-        cite::add_rule(run, account, &[confirmation]);
+        cite::add_rule(run, account, confirmation);
     }
     let rule = match awaited {
-        Some(WaitedFor::Commit(_)) if !has_new_leader && !is_replication_told => Mechanism::Commit,
+        Some(WaitedFor::Commit(_)) if !has_new_leader && !is_replication_explained => Mechanism::Commit,
         Some(WaitedFor::TransferBy(_)) => Mechanism::TransferHold,
         _ if lacked_leader && !has_timed_out && request.retries > 0 => Mechanism::NeedsLeader,
         None if was_appended_without_majority => Mechanism::Retry,
         _ => return,
     };
-    cite::add_rule(run, account, &[rule]);
+    cite::add_rule(run, account, rule);
 }
 
-/// Explains if the leader changed while a request ran, and how the new one came to answer it.
+/// If the leader changed while a request ran, explains the first and the last takeover, and how the new leader came to
+/// answer it. Otherwise returns `None`.
 fn explain_new_leader(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest) -> Option<()> {
     let during = run.record.steps_of_request(request);
-    let mut takeovers = run.record.wins().filter(|win| win.predecessor.is_some() && during.contains(&win.step));
+    let mut takeovers = run.record.wins().filter(|win| win.is_takeover() && during.contains(&win.step));
     let first = takeovers.next()?;
     let last = takeovers.next_back();
 
@@ -129,7 +136,8 @@ fn explain_new_leader(run: &Run<'_>, facts: &Facts, account: &mut Account, reque
     Some(())
 }
 
-/// Explains if the leader at the start of these steps was without a majority in them, and what became of it.
+/// If the leader at the start of these steps lacked a majority in them, explains that, and whether it stepped down or
+/// got its majority back.
 fn explain_leader_without_majority(run: &Run<'_>, account: &mut Account, during: Range<StepIndex>) -> Option<()> {
     let leader = run.record.last_win_before(during.start)?.node;
     account.add(Finding::ReachesMinority(reach::find_past_minority(run, leader, during.clone())?));
@@ -146,12 +154,12 @@ pub(super) fn explain_slow_replication(run: &Run<'_>, account: &mut Account, req
     replicas::explain_slow_commit(run, account, find_slow_commit(run, request)?)
 }
 
-/// `None` unless one leader both appended and committed the request, and was slow to.
+/// The commit of a request, if one leader both appended and committed it, and was slow to.
 fn find_slow_commit(run: &Run<'_>, request: &LoggedRequest) -> Option<replicas::SlowCommit> {
     let slot = run.record.first_execution(request.request.origin)?.applied.slot;
     let leader = run.record.commit_of(slot)?.node;
-    let step =
-        run.record.append_steps(request, leader).into_iter().rfind(|it| run.step(*it).proposed_slot() == Some(slot))?;
+    let appends = run.record.append_steps(request, leader);
+    let step = appends.into_iter().rfind(|index| run.step(*index).proposed_slot() == Some(slot))?;
     replicas::SlowCommit::of(run, Proposal { leader, step }, slot)
 }
 
@@ -163,6 +171,7 @@ pub(crate) fn notable_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wai
     longest_wait(run, request).filter(|wait| wait.length.0 * NOTABLE_PART >= took.0)
 }
 
+/// The longest of the three waits that a request can have: for its commit, for a leadership transfer, and for a leader.
 fn longest_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wait> {
     let during = run.record.steps_of_request(request);
     let steps = &run.record.steps[during.clone()];
@@ -189,9 +198,12 @@ fn wait_for_commit(run: &Run<'_>, request: &LoggedRequest, during: Range<StepInd
         committed_proposal(run, request, slot, commit)?
     } else {
         // These protocols report no proposals. While the leader stays, the slot holds only this one request.
-        let has_election = record.election_events.iter().any(|attempt| before_commit.contains(&attempt.step));
+        let has_election = record.election_events.iter().any(|election| before_commit.contains(&election.step));
         let first = record.last_slots.iter().find(|change| change.reaches(slot))?;
-        (!has_election && before_commit.contains(&first.step)).then_some(first.step)?
+        if has_election || !before_commit.contains(&first.step) {
+            return None;
+        }
+        first.step
     };
     Some(wait_between(WaitedFor::Commit(slot), run.step(appended), run.step(commit.step)))
 }
@@ -202,11 +214,12 @@ fn committed_proposal(run: &Run<'_>, request: &LoggedRequest, slot: u64, commit:
     let IndexChange { step: committed, node: leader, .. } = *commit;
     let steps = &run.record.steps;
     let before_commit = run.record.steps_of_request(request).start..committed;
-    let proposals = Vec::from_iter(before_commit.filter(|it| steps[*it].proposes(&request.request.command, slot)));
+    let proposals =
+        Vec::from_iter(before_commit.filter(|index| steps[*index].proposes(&request.request.command, slot)));
     if let [only] = proposals[..] {
         return Some(only);
     }
-    // A leader keeps its own entries for as long as it leads.
+    // A leader keeps its own entries for as long as it leads, so then it has committed its last proposal.
     let own = proposals.into_iter().rfind(|index| steps[*index].participants.contains(&leader.into()))?;
     let has_led_since = !steps[own + 1..committed].iter().any(|step| step.changes_election_of(leader.into()));
     has_led_since.then_some(own)
@@ -229,7 +242,7 @@ fn wait_for_transfer(request: &LoggedRequest, steps: &[StepRecord]) -> Option<Wa
     Some(wait_between(WaitedFor::TransferBy(leader), &steps[held_in], end))
 }
 
-/// The time between these steps during which no node led, if the request needs a leader.
+/// The total time in these steps during which no node led, if the request needs a leader.
 fn wait_for_leader(run: &Run<'_>, request: &LoggedRequest, steps: &[StepRecord]) -> Option<Wait> {
     let leaderless = steps.windows(2).filter(|pair| !pair[0].has_leader);
     let length = Span(leaderless.map(|pair| pair[1].at.since(pair[0].at).0).sum());

@@ -5,11 +5,13 @@ use std::ops::RangeInclusive;
 use crate::kv::Command;
 use crate::playground::why::mechanisms::{cite, other_protocols, serving};
 use crate::playground::why::subjects::violation;
-use crate::playground::why::{Account, Facts, Finding, LoggedRequest, Original, Run, Situation, Stamp, experiments};
+use crate::playground::why::{
+    Account, Facts, Finding, LoggedRequest, Original, Run, Situation, Stamp, StepRecord, experiments,
+};
 use crate::protocol::Mechanism;
 use crate::types::Time;
 
-/// `None` unless the request is a get with a stale result.
+/// The account of a get with a stale result. `None` for any other request.
 pub(super) fn account_for_stale_read(run: &Run<'_>, read: &LoggedRequest) -> Option<Account> {
     let missed = run.record.requests.missed_write(read)?;
     let (_, Stamp { at, .. }) = missed.result()?;
@@ -18,7 +20,7 @@ pub(super) fn account_for_stale_read(run: &Run<'_>, read: &LoggedRequest) -> Opt
     account_for_stale_result(run, read, missed, headline)
 }
 
-/// `None` unless the request is a write that a later get has missed.
+/// The account of a write that a later get has missed. `None` for any other request.
 pub(super) fn account_for_missed_write(run: &Run<'_>, missed: &LoggedRequest) -> Option<Account> {
     let read = run.record.requests.read_that_missed(missed)?;
     let (_, Stamp { at, .. }) = missed.result()?;
@@ -29,6 +31,8 @@ pub(super) fn account_for_missed_write(run: &Run<'_>, missed: &LoggedRequest) ->
     account_for_stale_result(run, read, missed, headline)
 }
 
+/// The account of why a `read` has missed an acknowledged `write`. The `headline` is about whichever of the two was
+/// asked for.
 fn account_for_stale_result(
     run: &Run<'_>,
     read: &LoggedRequest,
@@ -38,21 +42,22 @@ fn account_for_stale_result(
     let (_, answered) = read.result()?;
     let mut account = Account::new(Situation::StaleRead { read: read.name(), write: write.name() }, answered, headline);
     account.cite(run.record.answer_and_request_steps(read));
-    account.cite(run.record.answer_and_request_steps(write).next());
+    account.cite(run.record.answer_step(write));
 
     let origin = read.request.origin;
-    if let Some(index) = run.record.last_step(|it| it.number < answered.steps && it.execution_of(origin).is_some()) {
+    let executes_read = |step: &StepRecord| step.number < answered.steps && step.execution_of(origin).is_some();
+    if let Some(index) = run.record.last_step(executes_read) {
         account.cite([index]);
         serving::explain_outdated_copy(run, &mut account, index, read, write);
     }
     account.add(other_protocols::find_winning_write(run, write, Some(read)));
     let mechanism = serving::unchecked_read(run, read).or_else(|| mechanism_that_undid_write(run, write, answered.at));
-    cite::add_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
+    cite::add_rule(run, &mut account, mechanism.unwrap_or(Mechanism::OwnCopies));
     Some(account)
 }
 
-/// `None` unless no get has missed an acknowledged write yet, but one that is sent now would. Only an experiment can
-/// show that.
+/// The account of an acknowledged write that a get would miss if it were sent now, which only an experiment can show.
+/// `None` if it would not, or if a real get has missed it already.
 pub(super) fn account_for_lost_write(
     run: &Run<'_>,
     facts: &Facts,
@@ -67,15 +72,15 @@ pub(super) fn account_for_lost_write(
     let headline = experiments::try_new_read(run, situation, now, original)?;
     let mut account = Account::new(situation, now, Finding::Tested(Box::new(headline)));
 
-    let acknowledged = run.record.answer_and_request_steps(write).next();
+    let acknowledged = run.record.answer_step(write);
     account.cite(acknowledged);
-    if let Some(win) = run.record.wins().find(|it| it.is_win() && Some(it.step) > acknowledged) {
+    if let Some(win) = run.record.wins().find(|win| win.is_win() && Some(win.step) > acknowledged) {
         account.cite([win.step]);
         violation::explain_unsafe_win(run, facts, &mut account, win.step);
     }
     account.add(other_protocols::find_winning_write(run, write, None));
     let mechanism = mechanism_that_undid_write(run, write, now.at).or(run.source.unchecked_reads());
-    cite::add_rule(run, &mut account, &[mechanism.unwrap_or(Mechanism::OwnCopies)]);
+    cite::add_rule(run, &mut account, mechanism.unwrap_or(Mechanism::OwnCopies));
     Some(account)
 }
 

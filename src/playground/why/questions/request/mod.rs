@@ -15,7 +15,8 @@ use crate::playground::why::mechanisms::cite;
 use crate::playground::why::{Diagnosis, Facts, Finding, Original, RequestName, Run};
 use crate::types::ClientId;
 
-/// Without `seq`, the question is about the client's latest request.
+/// Diagnoses the client's request with the number `seq`, or else its latest one. Fails if there is no such client or
+/// request.
 pub(super) fn diagnose(
     run: &Run<'_>,
     client: ClientId,

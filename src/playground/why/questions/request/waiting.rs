@@ -20,6 +20,7 @@ const HOLDS: [Point; 5] =
 const COMMIT_WAITS: [Point; 5] =
     [Point::CopiesMissing, Point::AcceptsMissing, Point::EarlierTerm, Point::LeaderNotFlushed, Point::NotInLog];
 
+/// Notes where the running request of a client is, what became of its last attempt, and when the client tries again.
 pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningRequest) -> Diagnosis {
     let client = card.id;
     let RunningRequest { seq, since, attempts, .. } = *running;
@@ -31,11 +32,13 @@ pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningReques
     let holds = run.source.claims(Topic::HeldRequest(client, seq));
     let is_held = !holds.list.is_empty();
     faults::note_claims(run, &mut facts, holds);
-    let mut logged = note_entry(run, &mut facts, request);
-    logged.is_pending |= is_held;
+    let mut status = note_entry(run, &mut facts, request);
+    status.is_pending |= is_held;
 
-    if running.to.is_some() {
-        note_last_attempt(run, &mut facts, client, &logged);
+    // Between two attempts, the client waits for no node but for the end of a backoff.
+    let awaits_response = running.to.is_some();
+    if awaits_response {
+        note_last_attempt(run, &mut facts, client, &status);
     } else if running.busy
         && let Some(node) = card.leader
     {
@@ -53,9 +56,9 @@ pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningReques
     let account = run.record.requests.find(client, seq).map(|request| {
         let mut account = Account::new(Situation::Waiting(request.name()), late_since(run, request), waiting);
         account.cite(run.record.answer_and_request_steps(request));
-        explain_wait(run, &facts, &mut account, request, logged);
+        explain_wait(run, &facts, &mut account, request, status);
         // The leader may have said already that it has dropped the request.
-        if !account.mechanism.iter().any(|told| told.makes_point(Point::NotInLog)) {
+        if !account.mechanism.iter().any(|finding| finding.makes_point(Point::NotInLog)) {
             let during = run.record.steps_of_request(request);
             other_protocols::explain_abort(run, &mut account, during, &|entry| entry.text == running.text);
         }
@@ -64,11 +67,12 @@ pub(super) fn diagnose(run: &Run<'_>, card: &ClientCard, running: &RunningReques
     Diagnosis::new(run, account, facts)
 }
 
-/// Explains where a request is stuck.
-fn explain_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, logged: EntryStatus) {
-    if let Some(missing) = facts.first_statement(&[Point::ReadIndexMissing]) {
+/// Explains where a request is stuck, by the first reason that applies: a node holds it back, no node leads, its entry
+/// has been superseded or waits for its commit, or messages from or to the client fail.
+fn explain_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, status: EntryStatus) {
+    if let Some(missing) = facts.statement(Point::ReadIndexMissing) {
         account.add(first_fact!(facts, MessageLost { .. }).unwrap_or(missing));
-        return cite::add_rule(run, account, &[Mechanism::FollowerRead]);
+        return cite::add_rule(run, account, Mechanism::FollowerRead);
     }
     if let Some(hold) = facts.first_statement(&HOLDS) {
         account.add(hold);
@@ -79,7 +83,7 @@ fn explain_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &L
     }
 
     // The lack of a leader does not hold up a local read, or a first attempt that is still in flight.
-    let is_uncommitted = logged.place.is_some() && logged.committed.is_none() && logged.superseded.is_none();
+    let is_uncommitted = status.place.is_some() && status.committed.is_none() && status.superseded.is_none();
     let is_first_attempt = first_fact!(facts, Waiting { attempts: 1, .. }).is_some();
     let is_on_its_way = is_first_attempt && !is_uncommitted && first_fact!(facts, InFlight { .. }).is_some();
     if run.lacks_leader() && !is_on_its_way && !serving::is_local_read(run, request) {
@@ -91,47 +95,50 @@ fn explain_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &L
         && let Some(leader) = run.latest_leader()
         && run.view.is_cut(request.client, leader.id)
     {
-        account.add(facts.first_statement(&[Point::EarlierTerm]));
+        account.add(facts.statement(Point::EarlierTerm));
         account.add(replicas::find_missing_own_entry(run));
         return account.add(Finding::LinkCut { from: request.client.into(), to: leader.id.into() });
     }
-    if let Some(superseded) = logged.superseded {
+    if let Some(superseded) = status.superseded {
         explain_append_without_majority(run, account, request);
         account.add(superseded);
-        return cite::add_rule(run, account, &[Mechanism::Retry]);
+        return cite::add_rule(run, account, Mechanism::Retry);
     }
     if is_uncommitted || facts.first_statement(&COMMIT_WAITS).is_some() {
-        return explain_pending_commit(run, facts, account, request, &logged);
+        return explain_pending_commit(run, facts, account, request, &status);
     }
-    explain_client_messages(run, facts, account, request, logged);
+    explain_client_messages(run, facts, account, request, status);
 }
 
+/// Explains that no node leads, and either what prevents an election or that a request has to wait for one.
 fn explain_lack_of_leader(run: &Run<'_>, facts: &Facts, account: &mut Account) {
     let since = run.record.last_loss_of_leader();
     account.add(no_leader::headline(run, since));
     account.cite(since);
     let obstacles = no_leader::election_obstacles(run, facts);
     if obstacles.is_empty() {
-        cite::add_rule(run, account, &[Mechanism::NeedsLeader]);
+        cite::add_rule(run, account, Mechanism::NeedsLeader);
     }
     account.add_all(obstacles);
 }
 
+/// Explains which node has appended a request, and what keeps it from committing that entry.
 fn explain_pending_commit(
     run: &Run<'_>,
     facts: &Facts,
     account: &mut Account,
     request: &LoggedRequest,
-    logged: &EntryStatus,
+    status: &EntryStatus,
 ) {
-    let Some((node, slot)) = logged.place else {
-        account.add(facts.first_statement(&[Point::NotInLog]));
+    let Some((node, slot)) = status.place else {
+        account.add(facts.statement(Point::NotInLog));
         account.add(facts.first_obstacle().or_else(|| first_fact!(facts, Writing(_))));
-        return cite::add_rule(run, account, &[Mechanism::Commit]);
+        return cite::add_rule(run, account, Mechanism::Commit);
     };
     let appends = run.record.append_steps(request, node);
     let first = appends.first().copied();
-    let repeated = (appends.len() > 1).then(|| describe_appends(run, node, &appends, true));
+    let is_still_waiting = true;
+    let repeated = (appends.len() > 1).then(|| describe_appends(run, node, &appends, is_still_waiting));
     account.add(repeated.or_else(|| first_fact!(facts, InLog { .. })));
     account.cite(first.or(run.record.arrival_of_slot(node, slot)));
 
@@ -141,23 +148,29 @@ fn explain_pending_commit(
     replicas::explain_commit_wait(run, facts, account, node, first_slot.unwrap_or(slot));
 }
 
-/// No commit is pending, so what remains is the exchange between the client and the nodes.
+/// Explains the wait of a request that has no pending commit, so that only the messages between the client and the
+/// nodes are left: the present attempt has failed, an earlier one has, or it just takes time.
 fn explain_client_messages(
     run: &Run<'_>,
     facts: &Facts,
     account: &mut Account,
     request: &LoggedRequest,
-    logged: EntryStatus,
+    status: EntryStatus,
 ) {
-    let setback = first_fact!(facts, TurnedAway(_), MessageLost { .. }, MessageHeld { .. }, Unanswered { .. });
-    if setback.is_some() || first_fact!(facts, Abandoned { .. }).is_some() {
-        let is_turned_away = matches!(setback, Some(Finding::TurnedAway(_)));
-        account.add(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)).or(logged.committed));
+    let failure = first_fact!(facts, TurnedAway(_), MessageLost { .. }, MessageHeld { .. }, Unanswered { .. });
+    if failure.is_some() || first_fact!(facts, Abandoned { .. }).is_some() {
+        let is_turned_away = matches!(failure, Some(Finding::TurnedAway(_)));
+        // The request may have been carried out, although the client has not heard of that.
+        let skipped_retry = serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run));
+        account.add(skipped_retry.or(status.committed));
         explain_redirection(run, account, request, run.end() - 1);
-        account.add(setback);
+        account.add(failure);
         account.add(first_fact!(facts, LinkCut { .. }, LinkLossy { .. }, Down(_), Paused(_)));
-        cite::add_rule(run, account, &[if is_turned_away { Mechanism::NeedsLeader } else { Mechanism::Retry }]);
-    } else if request.retries == 0 || explain_failed_attempt(run, account, request).is_none() {
+        return cite::add_rule(run, account, if is_turned_away { Mechanism::NeedsLeader } else { Mechanism::Retry });
+    }
+
+    let has_earlier_failure = request.retries > 0 && explain_failed_attempt(run, account, request).is_some();
+    if !has_earlier_failure {
         account.add(first_fact!(facts, InFlight { .. }, Writing(_)));
     }
 }
