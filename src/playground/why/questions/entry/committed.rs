@@ -193,7 +193,7 @@ fn note_knowledge(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, slot: u64) 
     match run.latest_leader() {
         Some(leader) if leader.id == node => progress::note_uncommitted(run, facts, Some(node), slot),
         Some(leader) if leader.epoch_number() < card.epoch_number() => {
-            facts.add(progress::find_later_epoch(card, leader))
+            facts.add(progress::find_later_epoch(card, leader));
         }
         Some(leader) => {
             // A node that has the entry needs to hear of its commit, which its own reply does not bring about.

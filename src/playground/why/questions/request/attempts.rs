@@ -94,8 +94,8 @@ pub(super) fn explain_redirection(run: &Run<'_>, account: &mut Account, request:
     let client = Some(request.client.into());
     let redirection_in = |index: StepIndex| {
         let event = run.step(index).events.iter().find(|event| match event.data {
-            EventData::RequestRedirected { .. } => event.line.who == client,
-            EventData::RequestForwarded { .. } => run.record.requester(index) == client,
+            EventData::RequestRedirected => event.line.who == client,
+            EventData::RequestForwarded => run.record.requester(index) == client,
             _ => false,
         })?;
         Some(Finding::quote(run.step(index), event))
