@@ -518,6 +518,8 @@ export function layoutScene(frames, { entries, network }, room) {
   const hasPresetLogs = allNodes.some((node) =>
     node.entries.some(({ text, epoch }, at) => text === NO_OP && epoch.text === node.entries[at - 1]?.epoch.text),
   );
+  // If most entries are no-ops, their terms say more than their text, in preset logs and in long ones.
+  const showsOnlyEpochs = noOps.length > entries.length / 2 && (hasPresetLogs || lastEntry > MAX_PORTRAIT_ROWS);
   const framesWithConfigurations = frames.filter(({ nodes }) => nodes.some(({ configuration }) => configuration));
   const configurations = framesWithConfigurations.flatMap(({ nodes }) => {
     const bandOwner = findBandOwner(nodes);
@@ -527,7 +529,7 @@ export function layoutScene(frames, { entries, network }, room) {
     ...room,
     nodes: frames[frames.length - 1].nodes.length,
     lastEntry,
-    showsOnlyEpochs: noOps.length > entries.length / 2 && (hasPresetLogs || lastEntry > MAX_PORTRAIT_ROWS),
+    showsOnlyEpochs,
     isJoint: allNodes.some(({ counts }) => counts.length > 1),
     hasCounts: allNodes.some(({ counts }) => counts.length > 0),
     hasCommits: frames.some(({ commitWords }) => commitWords),

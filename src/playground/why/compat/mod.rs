@@ -79,14 +79,14 @@ pub(super) fn claims(
         facts.add(cite::rule_for(run, mechanism));
     }
 
-    facts.list.retain(|fact| !shown.iter().any(|finding| has_claim_of(finding, fact)));
+    facts.list.retain(|fact| !shown.iter().any(|finding| already_states(finding, fact)));
     let mut claims = wording::claims(run, &facts.list);
     claims.extend_from_slice(&results.other_agreements);
     claims
 }
 
-/// Whether the claim of a finding that is shown has the kind and all values of the claim of a fact.
-fn has_claim_of(shown: &Finding, fact: &Finding) -> bool {
+/// Whether `shown` gives programs the same kind and values as `fact` would, so that `fact` need not be added.
+fn already_states(shown: &Finding, fact: &Finding) -> bool {
     match (shown, fact) {
         (Finding::LeadsSince { node, .. }, Finding::Leads(leader)) => node == leader,
         // An answer has only one of each, and the one that is shown may have a further value.

@@ -250,7 +250,8 @@ impl<'a> Designer<'a> {
         step.stops_a_node && record.last_win_before(index).is_some_and(|won| step.ex_leader == Some(won.node))
     }
 
-    /// Whether the protocol is known to have the goal. Not all have leaders, and not every node learns of commits.
+    /// Whether missing the goal is a problem in itself, even if no cause is found. It is not for a node that lags but
+    /// takes no requests, such as a Multi-Paxos acceptor, which need not learn of commits.
     pub(super) fn is_goal_expected(&self) -> bool {
         match self.situation {
             Situation::Behind { node, .. } => self.original.present.machine(node).takes_requests,

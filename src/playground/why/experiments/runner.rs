@@ -54,7 +54,7 @@ impl Evidence {
 
 /// The unchanged copy just before a step of the plan, from which changes can begin.
 struct Checkpoint {
-    /// An index into the plan; `None` for the start.
+    /// An index into the plan. `None` is the start, before the wait for step 0. It always exists, and sorts first.
     next_step: Option<usize>,
     trial: TrialRun,
 }
@@ -64,6 +64,7 @@ pub(super) struct Runner<'a> {
     pub plan: Vec<PlannedStep>,
     pub budget: &'a Budget,
     is_replay: bool,
+    /// The first step of the run's script that a truncated replay leaves out.
     first_omitted: Option<RecordedStep>,
     /// The run's own seed, which no other schedule may have.
     seed: u64,

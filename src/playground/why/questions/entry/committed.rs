@@ -141,6 +141,8 @@ fn diagnose_superseded(run: &Run<'_>, card: &NodeCard, entry: &Slot) -> Diagnosi
     } else {
         facts.add(Finding::KeptWhileDown { node: card.id, slot });
     }
+
+    // After a violation, the node may have committed its own entry too, so the account can't call it superseded.
     let account = match superseded {
         Some(headline) => account_for_recently_discarded_entry(run, Some(card), slot)
             .or_else(|| account_for_superseded_entry(run, headline, card.id, entry)),
