@@ -71,12 +71,14 @@ async function openInLockstep(page) {
   await page.evaluate(() => {
     const { stage } = window.raftPlayground;
     window.isWaiting = () => false;
-    const gate = (owner, method) => {
-      const goOn = owner[method].bind(owner);
-      owner[method] = () => (window.isWaiting() ? goOn() : undefined);
+    const { autoplay } = stage.playback;
+    const decide = autoplay.decide.bind(autoplay);
+    autoplay.decide = (source) => {
+      const decision = decide(source);
+      return decision === 'consequence' && !window.isWaiting() ? 'wait' : decision;
     };
-    gate(stage, 'nextScene');
-    gate(stage.scenes, 'idle');
+    const idle = stage.scenes.idle.bind(stage.scenes);
+    stage.scenes.idle = () => (window.isWaiting() ? idle() : undefined);
     stage.speed = 20;
     stage.playback.play();
   });
