@@ -100,27 +100,30 @@ impl Highlight {
                 .describe_append(caption, command.as_ref(), index, context)
                 .pointing_at(CaptionTarget::Entry { index }),
             SlotProposed { ref command, .. } => caption.into_kind("proposed").with_command(command.as_ref()),
-            EntriesRemoved { .. } => self.describe_outcome(context).unwrap_or(caption),
+            EntriesRemoved { .. } => self.describe_as_outcome(context).unwrap_or(caption),
+            // Storing entries has a major rank only for a node that catches up.
             EntriesStored { first, last, .. } if self.is_major() => self
-                .describe_outcome(context)
+                .describe_as_outcome(context)
                 .unwrap_or_else(|| caption.into_kind("caught-up").pointing_at(CaptionTarget::Entries { first, last })),
             EntriesStored { last, leader, .. } if self.rank >= Rank::Minor => {
                 self.describe_copies(caption, last, leader, context.after)
             }
             EntriesCommitted { first, last, .. } => self
-                .describe_deciding_commit(context)
+                .describe_tracked_write_fate(context)
                 .unwrap_or_else(|| self.describe_commit(caption, first, last, context)),
-            // These outrank the commit that causes them, but not if it is the one that the reader has waited for.
-            EntrySkipped { .. } | SnapshotTaken => {
-                self.describe_deciding_commit(context).or_else(|| self.describe_outcome(context)).unwrap_or(caption)
-            }
+            // A commit in the same step has caused these. If it decides the tracked write's fate, tell that instead.
+            EntrySkipped { .. } | SnapshotTaken => self
+                .describe_tracked_write_fate(context)
+                .or_else(|| self.describe_as_outcome(context))
+                .unwrap_or(caption),
             RequestAnswered { .. } => self.describe_answer(caption, context.cluster),
             JointChangeStarted | MembersChanged { .. } => self.describe_members(caption, context.before),
             _ => caption,
         }
     }
 
-    fn describe_outcome(&self, context: SceneContext<'_>) -> Option<Caption> {
+    /// The caption of the [`Outcome`] that the event amounts to, such as a discarded write. None if there is none.
+    fn describe_as_outcome(&self, context: SceneContext<'_>) -> Option<Caption> {
         Some(Outcome::of_event(&self.event, context.prior, &self.view)?.caption(&self.view, &[]))
     }
 
@@ -437,7 +440,7 @@ impl Highlight {
     }
 
     /// What the commit in this step means for the tracked write, if a later leader decides its fate with it.
-    pub(super) fn describe_deciding_commit(&self, context: SceneContext<'_>) -> Option<Caption> {
+    pub(super) fn describe_tracked_write_fate(&self, context: SceneContext<'_>) -> Option<Caption> {
         let write = context.tracked_write.as_ref().filter(|write| write.fate(context.prior) == Fate::Open)?;
         let (commit, index) = self.events.iter().find_map(|event| match event.data {
             EventData::EntriesCommitted { last, .. } => Some((event, last)),

@@ -71,7 +71,7 @@ impl NewOutcome {
         highlight: Option<&Highlight>,
         context: SceneContext<'_>,
     ) -> Option<&'a NewOutcome> {
-        if highlight.is_some_and(|highlight| highlight.describe_deciding_commit(context).is_some()) {
+        if highlight.is_some_and(|highlight| highlight.describe_tracked_write_fate(context).is_some()) {
             return None;
         }
         let eligible = all.iter().filter(|news| highlight.is_none_or(|highlight| news.outcome.outranks(highlight)));

@@ -215,6 +215,7 @@ export class ScenePlayer {
     this.#showTable();
   }
 
+  /** Describes the scene in a table for screen readers. The code and the texts for that load on first use. */
   #showTable() {
     import('./scene-table.js').then(withTexts).then(
       ({ showSceneTable }) => {
@@ -223,9 +224,9 @@ export class ScenePlayer {
         const scene = { frames: this.#frames, epochWord: this.#epochWord, hidden, keptAnswers: look.keptAnswers };
         if (!this.#signal.aborted) showSceneTable(this.#host, scene, this.#language);
       },
-      // The site's pages report this in core/widgets/load-errors.js. The event stays inside an embedded figure, whose
-      // page is somebody else's.
-      () => this.#host.dispatchEvent(new Event('missing-table', { bubbles: true })),
+      // Loading failed, which the site's pages report in core/widgets/load-errors.js. The event does not leave the
+      // shadow DOM of an embedded figure, because that page is somebody else's.
+      () => this.#host.dispatchEvent(new Event('missing-table', { bubbles: true, composed: false })),
     );
   }
 

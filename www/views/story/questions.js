@@ -51,11 +51,15 @@ export class StoryQuestions {
   hiddenIn(scene, number) {
     const { question } = scene;
     const { quiz } = this;
+
+    // A question is on screen: as a quiz for the user, or in place of the caption for a lecture's audience.
     if (quiz && !quiz.isChecked) return hiddenFor([quiz.question]);
-    const awaitsAudience = this.#player.answer?.question === 'open';
-    if (question && awaitsAudience) return hiddenFor([question]);
+    const audienceQuestionState = this.#player.answer?.question;
+    if (question && audienceQuestionState === 'open') return hiddenFor([question]);
+
+    // None is on screen, but this scene or a later one may still ask one. `hiddenFor` explains the two flags.
     const isPending = this.isOn && question && !this.#answered.has(keyOf(scene));
-    const showsAnswer = this.#isFetchingAnswer || quiz !== undefined;
+    const showsAnswer = this.#isFetchingAnswer || Boolean(quiz?.isChecked);
     const asksLater = this.isOn && this.#player.scenes.asksAfter(number);
     return hiddenFor(isPending ? [question] : [], { showsAnswer, asksLater });
   }

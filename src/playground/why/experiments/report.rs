@@ -107,29 +107,37 @@ impl Report<'_> {
     fn add_causes(&mut self, conclusions: &Conclusions) {
         let causes = &conclusions.causes[..];
         let [first, further @ ..] = causes else { return };
-        let named = conclusions.named_faults();
-        self.results.causes = named.iter().copied().cloned().collect();
+        let blamed = conclusions.named_faults();
+        self.results.causes = blamed.iter().copied().cloned().collect();
 
-        let naming = self.name_faults(conclusions, first, further);
-        let sentence = causes_sentence(first, &naming, Place::of(0, causes.len()));
+        let fault_phrases = self.name_faults(conclusions, first, further);
+        let sentence = causes_sentence(first, &fault_phrases, Place::of(0, causes.len()));
         let mut main = self.cause_claim(conclusions, first, sentence);
         if let Some(experiment) = main.as_mut().and_then(|claim| claim.experiment.as_mut()) {
-            let others = named.iter().filter(|fault| !fault.is_among(&first.faults));
+            let others = blamed.iter().filter(|fault| !fault.is_among(&first.faults));
             experiment.other_faults = others.map(|fault| self.fault_claim(conclusions, fault)).collect();
         }
         self.results.main_claims.extend(main);
+        self.add_agreement_of_first(first);
 
-        // The main claim already tells the result of a repair, so readers need this only for a replay or a doubt.
-        let agreement = self.agreement_claim(agreement_sentence(first), &first.evidence);
-        if first.evidence.is_replay || first.evidence.agreed < SCHEDULES {
-            self.results.details.extend(agreement);
-        } else {
-            self.results.other_agreements.extend(agreement);
-        }
         for (index, cause) in further.iter().enumerate() {
             let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
             self.results.details.extend(self.cause_claim(conclusions, cause, sentence));
             self.results.other_agreements.extend(self.agreement_claim(agreement_sentence(cause), &cause.evidence));
+        }
+    }
+
+    /// Adds the claim that counts the schedules which confirm the first cause.
+    ///
+    /// If the experiment went on from the present and all schedules agree, the main claim has already told its result,
+    /// so only programs get this one. Otherwise it becomes a detail of the answer.
+    fn add_agreement_of_first(&mut self, first: &TestedCause) {
+        let agreement = self.agreement_claim(agreement_sentence(first), &first.evidence);
+        let some_schedules_disagree = first.evidence.agreed < SCHEDULES;
+        if first.evidence.is_replay || some_schedules_disagree {
+            self.results.details.extend(agreement);
+        } else {
+            self.results.other_agreements.extend(agreement);
         }
     }
 

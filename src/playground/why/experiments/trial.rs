@@ -158,8 +158,8 @@ impl TrialRun {
 
     /// Delays a planned step until the event that it followed in the run has happened here too, such as an answer.
     ///
-    /// That keeps the order of events on which a wrong result depends. Other goals are about time, so their steps stay
-    /// put.
+    /// That keeps the order of events on which a wrong result depends. It applies only to a copy that differs from the
+    /// run, and only if the goal is a correct result. For a goal about time, the steps keep their times.
     fn wait_for_event(&mut self, planned: &PlannedStep, budget: &Budget) -> Result<(), OutOfSteps> {
         let Some(awaited) = planned.awaited else { return Ok(()) };
         if !self.is_changed || !self.goal.is_about_correctness() {

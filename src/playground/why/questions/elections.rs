@@ -58,7 +58,7 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
                 }
             }
         }
-        // Programs assign a reason to the verdict before it, so each node keeps its own, even if another has the same.
+        // Programs assign a reason to the election result before it, so each node keeps its own, even if another has the same.
         facts.list.extend(reasons.list);
         facts.cite(reasons.steps);
     }
@@ -74,10 +74,10 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
             account.opening.insert(0, headline);
             facts.add_all(electability);
         } else {
-            lead_with_electability(run, &mut account, headline, electability, is_decided_by_logs);
+            open_with_electability(run, &mut account, headline, electability, is_decided_by_logs);
         }
     }
-    // Each verdict on a node needs its reason, even if that is a cause too.
+    // Each node's election result needs its reason, even if that is a cause too.
     account.repeats_causes = true;
     facts.add_all(too_slow);
     Diagnosis { facts, account }
@@ -91,29 +91,32 @@ fn electable_by_logs(run: &Run<'_>) -> Option<Claims> {
     Some(run.source.claims(Topic::Electable)).filter(|claims| !claims.list.is_empty())
 }
 
-/// Rearranges an account of verdicts so that it begins with `headline`, which says who is electable by the logs, and
-/// has its reasons in `electability`. If the logs decide the elections, the verdicts only repeat that, and become
-/// details.
-fn lead_with_electability(
+/// Rearranges an account that says for each node whether it would win an election. It then opens with `headline`, which
+/// says who is electable by the logs, and whose reasons are in `electability`.
+///
+/// If the logs alone decide the elections, these reasons become the main part, and the election results only details.
+/// Otherwise it is the other way around.
+fn open_with_electability(
     run: &Run<'_>,
     account: &mut Account,
     headline: Finding,
     electability: Vec<Finding>,
     is_decided_by_logs: bool,
 ) {
-    let mut verdicts = std::mem::replace(&mut account.opening, vec![headline]);
-    verdicts.append(&mut account.mechanism);
+    let mut election_results = std::mem::replace(&mut account.opening, vec![headline]);
+    election_results.append(&mut account.mechanism);
     if !is_decided_by_logs {
-        account.mechanism = verdicts;
+        account.mechanism = election_results;
         account.details = electability;
         return;
     }
 
+    // The main part first says which nodes are down or paused.
     let mut stopped = Facts::default();
     faults::note_stopped(run, &mut stopped, run.all_nodes());
     account.add_all(stopped.list);
     account.add_all(electability);
-    account.details = verdicts;
+    account.details = election_results;
 }
 
 /// The nodes that ever try to lead.

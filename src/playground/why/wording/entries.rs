@@ -15,9 +15,11 @@ pub(super) fn behind(run: &Run<'_>, node: NodeId, known: u64, stored: u64) -> Se
     let committed = run.view.committed;
     let count = committed - known;
     let up = run.node(node).up;
+    // Only the sentence for Raft names the missing entries. Those for other protocols count the missed commits.
+    let is_raft = run.elects_by_votes();
     let what = if stored >= committed {
         format!("has all committed entries, but its commitIndex is only {known}, instead of {committed}")
-    } else if run.elects_by_votes() {
+    } else if is_raft {
         let state = if up { "is behind: it" } else { "is down, and" };
         format!("{state} lacks the committed {}", entries(stored + 1, committed))
     } else if up {
@@ -174,7 +176,8 @@ pub(super) fn can_be_committed(run: &Run<'_>, holder: NodeId, slot: u64, future:
     }
 }
 
-/// A phrase such as `the votes of n1 and n2, once n1 has restarted`. The sentence itself says if the winner restarts.
+/// A phrase such as `the votes of n1 and n2, once n1 has restarted`. It leaves out a restart of the winner, which
+/// the caller's sentence tells.
 fn supporters(run: &Run<'_>, future: &PossibleFuture, restarted: NodeSet) -> String {
     let support = if run.elects_by_votes() { future.votes.verb("vote", "votes") } else { "support" };
     let condition = match restarted.without(future.node).nonempty() {

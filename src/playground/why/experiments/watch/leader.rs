@@ -85,17 +85,21 @@ impl LeaderWatch {
         self.is_handing_over = is_transfer && leader.is_none();
         self.leader = leader;
         self.changed = Some(now);
+        // The new leader has to last before the copy is judged. Without one, the copy has until the deadline.
         self.limit = self.hold_from().map_or(self.deadline, |from| (from + HOLD_TIME).max(now));
 
-        let is_missed = match self.goal {
-            Leadership::Settles | Leadership::Exists => now > self.deadline,
-            Leadership::Remains => had_leader && now > self.deadline,
-            Leadership::Wins { epoch } => {
-                leader.is_some_and(|new| new.epoch > epoch) || (had_leader && now > self.deadline)
-            }
+        let is_after_deadline = now > self.deadline;
+        let has_lost_leader_late = had_leader && is_after_deadline;
+        let breaks_goal = match self.goal {
+            // The leader at the deadline must be the last one, so any later change is too late.
+            Leadership::Settles | Leadership::Exists => is_after_deadline,
+            // A copy without a leader may still elect one after the deadline, but must not lose it.
+            Leadership::Remains => has_lost_leader_late,
+            Leadership::Wins { epoch } => has_lost_leader_late || leader.is_some_and(|new| new.epoch > epoch),
+            // The deadline plays no part here: from `since` on, only a transfer may end a leadership.
             Leadership::Steady { since, .. } => had_leader && now >= since && !is_transfer,
         };
-        is_missed.then_some(TrialOutcome::Bad)
+        breaks_goal.then_some(TrialOutcome::Bad)
     }
 
     /// Judges the copy: it is good if it has a running leader that reaches a majority. Returns `None` and moves the
