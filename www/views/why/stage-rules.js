@@ -116,7 +116,7 @@ export class StageRules {
     // A round of heartbeats replaces the frames of its scene, which are then known only here.
     const before = this.#frames.at(-1)?.step === frames[0]?.step ? [{ frames: this.#frames }] : [];
 
-    // Reading the frames of earlier live scenes would film them, and block the page.
+    // Reading the frames of earlier live scenes would build them, and block the page.
     const { scenes } = this.#player;
     const isLive = 'app' in scenes;
     const report = lastReport(isLive ? before : [...scenes.earlier, ...before]);
