@@ -39,7 +39,8 @@
 //        let mut bugs = config.bugs;
 //        bugs.NAME = preset.bugs.NAME;
 //        Config { bugs, ..preset }
-// 5. Read `config.bugs.NAME` in the algorithm. As above, it must work with the existing messages.
+// 5. Read `config.bugs.NAME` in the algorithm. As above, it must work with the existing messages. If it changes a rule
+//    or a timeout that "Why?" reasons about, read it in `src/raft/show/why/` too.
 // 6. Let the fuzzer set another value in `SWARM_VARIANTS`, or give a reason in `EXCEPTIONS`, as in step 5 above. A new
 //    variant changes the fuzzer's runs, so raise `SEEDS` in `tests/native/swarm_reach.rs` if they miss a rare event.
 // 7. Regenerate the options table, and run `cargo test`. No hash in `tests/golden/` may change.
@@ -132,7 +133,7 @@ pub struct Config {
     pub own_term_only: bool,
     /// Whether a node keeps its vote across a crash (§5.2). Otherwise it may vote twice in a term.
     pub keep_vote: bool,
-    /// The injected bugs, and the options of the group `compatibility`.
+    /// The injected bugs, and the options that have no field of their own, such as those of the group `compatibility`.
     pub bugs: Bugs,
 }
 

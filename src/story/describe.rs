@@ -54,70 +54,77 @@ impl Highlight {
 
     /// Starts from what the event itself says, and chooses a better sentence where the cluster shows more.
     pub(super) fn caption(&self, context: SceneContext<'_>) -> Caption {
-        use EventData::*;
         if let Some(breach) = &self.breach {
             return breach.caption(&self.events, context.prior, &self.view);
         }
         let caption = Caption::quote(&self.event);
         match self.event.data {
-            Violation { ref invariant } => self.describe_violation(caption, invariant, context),
+            EventData::Violation { ref invariant } => self.describe_violation(caption, invariant, context),
 
             // Faults and repairs.
-            Crashed { .. } | Restarted | Started | Resumed => self.describe_node_fault(caption, context),
-            Isolated { node } => match self.orphaned_write(Some(node), context) {
+            EventData::Crashed { .. } | EventData::Restarted | EventData::Started | EventData::Resumed => {
+                self.describe_node_fault(caption, context)
+            }
+            EventData::Isolated { node } => match self.orphaned_write(Some(node), context) {
                 Some(write) => write.counted_in(caption.into_kind("leader-isolated-early")),
                 None => caption,
             },
-            Partitioned => self.describe_partition(caption),
-            LinksCut { .. } => self.describe_links(caption, "several-links-cut"),
-            LinksHealed { .. } => self.describe_links(caption, "several-links-healed"),
-            LinkRuleSet => self.describe_client_fault(context).unwrap_or(caption),
-            MessageLost { from, to } => {
+            EventData::Partitioned => self.describe_partition(caption),
+            EventData::LinksCut { .. } => self.describe_links(caption, "several-links-cut"),
+            EventData::LinksHealed { .. } => self.describe_links(caption, "several-links-healed"),
+            EventData::LinkRuleSet => self.describe_client_fault(context).unwrap_or(caption),
+            EventData::MessageLost { from, to } => {
                 self.describe_payload("lost", context).unwrap_or_else(|| self.describe_loss(caption, from, to))
             }
-            MessageDuplicated => self.describe_payload("duplicated", context).unwrap_or(caption),
-            MessageDelayed { .. } => self.describe_payload("delayed", context).unwrap_or(caption),
+            EventData::MessageDuplicated => self.describe_payload("duplicated", context).unwrap_or(caption),
+            EventData::MessageDelayed { .. } => self.describe_payload("delayed", context).unwrap_or(caption),
 
             // Elections. An attempt to lead has a minor rank only if such attempts have failed before.
-            ElectionStarted { .. } | PreVoteStarted { .. } | PrepareSent if self.rank == Rank::Minor => {
+            EventData::ElectionStarted { .. } | EventData::PreVoteStarted { .. } | EventData::PrepareSent
+                if self.rank == Rank::Minor =>
+            {
                 caption.into_kind("asks-in-vain")
             }
-            ElectionStarted { .. } => self.describe_campaign(caption),
-            VoteRefused { ref why, .. } => {
+            EventData::ElectionStarted { .. } => self.describe_campaign(caption),
+            EventData::VoteRefused { ref why, .. } => {
                 let voted_for_itself =
                     matches!(why, RefusalReason::AlreadyVoted { other } if Some(*other) == self.event.node());
                 caption.with("isOwn", &voted_for_itself)
             }
-            Elected { term, votes, of } => self.describe_victory(caption, term, 2 * votes > of, context),
-            SteppedDown { old, led: true, .. } if self.had_majority_in(old, context.before) => {
+            EventData::Elected { term, votes, of } => self.describe_victory(caption, term, 2 * votes > of, context),
+            EventData::SteppedDown { old, led: true, .. } if self.had_majority_in(old, context.before) => {
                 caption.into_kind("deposed")
             }
-            LeaderRecognized { term } => self.describe_following(caption, term, context),
+            EventData::LeaderRecognized { term } => self.describe_following(caption, term, context),
 
             // Requests and logs.
-            RequestSent { ref request, .. } => caption.into_kind("client-asks").with_command(request.as_ref()),
-            EntryProposed { ref command, index } => self
+            EventData::RequestSent { ref request, .. } => {
+                caption.into_kind("client-asks").with_command(request.as_ref())
+            }
+            EventData::EntryProposed { ref command, index } => self
                 .describe_append(caption, command.as_ref(), index, context)
                 .pointing_at(CaptionTarget::Entry { index }),
-            SlotProposed { ref command, .. } => caption.into_kind("proposed").with_command(command.as_ref()),
-            EntriesRemoved { .. } => self.describe_as_outcome(context).unwrap_or(caption),
+            EventData::SlotProposed { ref command, .. } => caption.into_kind("proposed").with_command(command.as_ref()),
+            EventData::EntriesRemoved { .. } => self.describe_as_outcome(context).unwrap_or(caption),
             // Storing entries has a major rank only for a node that catches up.
-            EntriesStored { first, last, .. } if self.is_major() => self
+            EventData::EntriesStored { first, last, .. } if self.is_major() => self
                 .describe_as_outcome(context)
                 .unwrap_or_else(|| caption.into_kind("caught-up").pointing_at(CaptionTarget::Entries { first, last })),
-            EntriesStored { last, leader, .. } if self.rank >= Rank::Minor => {
+            EventData::EntriesStored { last, leader, .. } if self.rank >= Rank::Minor => {
                 self.describe_copies(caption, last, leader, context.after)
             }
-            EntriesCommitted { first, last, .. } => self
+            EventData::EntriesCommitted { first, last, .. } => self
                 .describe_tracked_write_fate(context)
                 .unwrap_or_else(|| self.describe_commit(caption, first, last, context)),
             // A commit in the same step has caused these. If it decides the tracked write's fate, tell that instead.
-            EntrySkipped { .. } | SnapshotTaken => self
+            EventData::EntrySkipped { .. } | EventData::SnapshotTaken => self
                 .describe_tracked_write_fate(context)
                 .or_else(|| self.describe_as_outcome(context))
                 .unwrap_or(caption),
-            RequestAnswered { .. } => self.describe_answer(caption, context.cluster),
-            JointChangeStarted | MembersChanged { .. } => self.describe_members(caption, context.before),
+            EventData::RequestAnswered { .. } => self.describe_answer(caption, context.cluster),
+            EventData::JointChangeStarted | EventData::MembersChanged { .. } => {
+                self.describe_members(caption, context.before)
+            }
             _ => caption,
         }
     }

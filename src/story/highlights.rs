@@ -225,7 +225,6 @@ struct Ranker<'a> {
 impl Ranker<'_> {
     /// Ranks the events that are news only once, and leaves the others to [`Ranker::rank_at_any_time`].
     fn rank(&self, event: &LoggedEvent) -> Ranking {
-        use EventData::*;
         if event.is_detail() || event.is_futile_retry(self.view) {
             return Rank::Detail.into();
         }
@@ -233,31 +232,35 @@ impl Ranker<'_> {
         let tells_delays = !self.view.traffic && matches!(self.verbosity, Verbosity::Full | Verbosity::Brief);
 
         match event.data {
-            ElectionStarted { .. } | PreVoteStarted { .. } | PrepareSent => self.rank_campaign(event),
-            VoteRefused { candidate, ref why, .. } => self.rank_refused_vote(candidate, why),
-            LeaderRecognized { .. } if self.verbosity == Verbosity::Full && self.has_node_returned() => {
+            EventData::ElectionStarted { .. } | EventData::PreVoteStarted { .. } | EventData::PrepareSent => {
+                self.rank_campaign(event)
+            }
+            EventData::VoteRefused { candidate, ref why, .. } => self.rank_refused_vote(candidate, why),
+            EventData::LeaderRecognized { .. } if self.verbosity == Verbosity::Full && self.has_node_returned() => {
                 self.once(Rank::Major, kind_topic(event))
             }
-            EntryProposed { ref command, .. } | SlotProposed { ref command, .. } => {
+            EventData::EntryProposed { ref command, .. } | EventData::SlotProposed { ref command, .. } => {
                 let command = command.as_ref().unwrap_or(&Command::Noop);
                 let rank = self.full_or_brief(Rank::Proposal, Rank::BriefProposal);
                 self.once(rank, format!("{} {command}", subject_topic(event)))
             }
-            EntriesStored { first, leader, .. } if self.was_committed_before_fault(first, leader) => {
+            EventData::EntriesStored { first, leader, .. } if self.was_committed_before_fault(first, leader) => {
                 self.once(Rank::Exception, subject_topic(event))
             }
-            LogMismatch { why: MismatchReason::EntryDiffers, .. } => self.once(Rank::Major, kind_topic(event)),
-            EntrySkipped { .. } | SnapshotTaken => self.once(Rank::Exception, kind_topic(event)),
-            RequestTimedOut { .. }
-            | RequestRedirected
-            | RequestHeld { .. }
-            | ReadDelayed
-            | ReadRoundStarted
-            | Busy
-            | LeaseExpired
-            | ReadIndexRequested
-            | SlotWaiting
-            | SlotsRequested
+            EventData::LogMismatch { why: MismatchReason::EntryDiffers, .. } => {
+                self.once(Rank::Major, kind_topic(event))
+            }
+            EventData::EntrySkipped { .. } | EventData::SnapshotTaken => self.once(Rank::Exception, kind_topic(event)),
+            EventData::RequestTimedOut { .. }
+            | EventData::RequestRedirected
+            | EventData::RequestHeld { .. }
+            | EventData::ReadDelayed
+            | EventData::ReadRoundStarted
+            | EventData::Busy
+            | EventData::LeaseExpired
+            | EventData::ReadIndexRequested
+            | EventData::SlotWaiting
+            | EventData::SlotsRequested
                 if tells_delays =>
             {
                 self.once(Rank::Major, subject_topic(event))
@@ -268,50 +271,56 @@ impl Ranker<'_> {
 
     /// The rank of an event that matters as much the second time as the first.
     fn rank_at_any_time(&self, event: &LoggedEvent) -> Rank {
-        use EventData::*;
         let weight = event.line.event.weight;
         let landmark = event.line.event.landmark;
         let content_at = |index| entry_of(self.view, event.node(), index).map(|entry| entry.kind);
         match event.data {
-            Violation { .. } => Rank::Violation,
-            Elected { .. } | BallotWon | Panicked => Rank::LeaderOrPanic,
-            MessageLost { .. } => Rank::Fault,
+            EventData::Violation { .. } => Rank::Violation,
+            EventData::Elected { .. } | EventData::BallotWon | EventData::Panicked => Rank::LeaderOrPanic,
+            EventData::MessageLost { .. } => Rank::Fault,
             _ if event.is_fault => Rank::Fault,
-            LeaderRetired | JointChangeStarted | MembersChanged { .. } | EntriesRemoved { .. } | SnapshotInstalled => {
-                Rank::Rewrite
-            }
-            AdminCommandRefused | TornWriteFound | LeaderForgotten => Rank::Exception,
-            AdminCommandReceived => Rank::Major,
-            SnapshotPartReceived
-            | NextIndexLowered
-            | RequestForwarded
-            | RequestRejected { .. }
-            | ElectionLost
-            | BallotRejected { .. } => Rank::Minor,
+            EventData::LeaderRetired
+            | EventData::JointChangeStarted
+            | EventData::MembersChanged { .. }
+            | EventData::EntriesRemoved { .. }
+            | EventData::SnapshotInstalled => Rank::Rewrite,
+            EventData::AdminCommandRefused | EventData::TornWriteFound | EventData::LeaderForgotten => Rank::Exception,
+            EventData::AdminCommandReceived => Rank::Major,
+            EventData::SnapshotPartReceived
+            | EventData::NextIndexLowered
+            | EventData::RequestForwarded
+            | EventData::RequestRejected { .. }
+            | EventData::ElectionLost
+            | EventData::BallotRejected { .. } => Rank::Minor,
             // The vote that wins is told as the election.
-            VoteCounted { granted: true, pre: false } | JointVoteCounted { granted: true, pre: false }
+            EventData::VoteCounted { granted: true, pre: false }
+            | EventData::JointVoteCounted { granted: true, pre: false }
                 if self.mark_of(event.node()) == Some(RoleMark::Seeking) =>
             {
                 Rank::Minor
             }
-            RequestSent { attempt: 1, .. } => self.full_or_brief(Rank::Major, Rank::Minor),
-            EntriesCommitted { first, last, .. } => match content_at(last) {
+            EventData::RequestSent { attempt: 1, .. } => self.full_or_brief(Rank::Major, Rank::Minor),
+            EventData::EntriesCommitted { first, last, .. } => match content_at(last) {
                 Some(SlotKind::Command) => self.full_or_brief(Rank::Commit, Rank::BriefCommit),
                 Some(SlotKind::Empty) if first == last => self.full_or_brief(Rank::Major, Rank::BriefNoop),
                 // A snapshot has swallowed the entry at once, which would end a scene every few requests.
                 None if self.verbosity == Verbosity::Burst => Rank::BriefCommit,
                 _ => Rank::Commit,
             },
-            SlotChosen { .. } => self.full_or_brief(Rank::Commit, Rank::BriefCommit),
-            EntriesStored { last, .. } if last > self.view.committed && content_at(last) != Some(SlotKind::Empty) => {
+            EventData::SlotChosen { .. } => self.full_or_brief(Rank::Commit, Rank::BriefCommit),
+            EventData::EntriesStored { last, .. }
+                if last > self.view.committed && content_at(last) != Some(SlotKind::Empty) =>
+            {
                 Rank::Uncommitted
             }
-            EntriesStored { .. } | LogMismatch { .. } => Rank::Replication,
+            EventData::EntriesStored { .. } | EventData::LogMismatch { .. } => Rank::Replication,
             // A protocol whose events have no kinds says by their marks and weights what matters.
-            Note if landmark == Some(Landmark::Commit) => self.full_or_brief(Rank::Commit, Rank::BriefCommit),
-            Note if landmark == Some(Landmark::Leader) => Rank::Takeover,
+            EventData::Note if landmark == Some(Landmark::Commit) => {
+                self.full_or_brief(Rank::Commit, Rank::BriefCommit)
+            }
+            EventData::Note if landmark == Some(Landmark::Leader) => Rank::Takeover,
             _ if weight == Weight::Key => Rank::Key,
-            Note => Rank::Minor,
+            EventData::Note => Rank::Minor,
             _ => Rank::Routine,
         }
     }

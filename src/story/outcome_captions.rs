@@ -27,8 +27,8 @@ pub(super) struct NewOutcome {
 }
 
 impl NewOutcome {
-    /// All that arise in a scene, and those that the scene before has postponed. `shown` has a view before its steps and
-    /// one after each, and the cluster is at the last.
+    /// All that arise in a scene, and those that the scene before has postponed. `shown` has a view before its steps
+    /// and one after each, and the cluster is at the last.
     pub(super) fn find(cluster: &Playground, shown: &[DetailedView], memory: &Memory) -> Vec<NewOutcome> {
         let Some(first) = shown.first() else { return Vec::new() };
         let events = cluster.logged_events(first.event_count);

@@ -1,7 +1,7 @@
 //! What an automatic caption points at: the entries, the stores or the servers that it is about.
 //!
-//! A caption names a [`CaptionTarget`], and this file finds it in the picture. Most captions point at nothing. A crash or an
-//! election shows by itself, but one box among fifty does not.
+//! A caption names a [`CaptionTarget`], and this file finds it in the picture. Most captions point at nothing. A crash
+//! or an election shows by itself, but one box among fifty does not.
 
 use super::caption::{Caption, CaptionTarget};
 use crate::playground::view::lookup::{entry_of, holders_of, node_of, nodes_where};

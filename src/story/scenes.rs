@@ -251,31 +251,34 @@ fn classify_later_step(best: Option<&Highlight>, found: &Highlight) -> LaterStep
 
 /// Whether several such events at the same instant share a sentence.
 fn has_plural_caption(highlight: &Highlight) -> bool {
-    use EventData::*;
     if highlight.breach.is_some() {
         return false;
     }
     matches!(
         highlight.event.data,
-        Crashed { .. }
-            | Restarted
-            | Started
-            | Resumed
-            | LinksCut { .. }
-            | LinksHealed { .. }
-            | MessageLost { .. }
-            | ElectionStarted { .. }
-            | PreVoteStarted { .. }
+        EventData::Crashed { .. }
+            | EventData::Restarted
+            | EventData::Started
+            | EventData::Resumed
+            | EventData::LinksCut { .. }
+            | EventData::LinksHealed { .. }
+            | EventData::MessageLost { .. }
+            | EventData::ElectionStarted { .. }
+            | EventData::PreVoteStarted { .. }
     )
 }
 
 /// Whether the routine that follows at the same instant only completes the event, as the first heartbeats complete an
 /// election.
 fn includes_following_routine(highlight: &Highlight) -> bool {
-    use EventData::*;
     matches!(
         highlight.event.data,
-        Elected { .. } | BallotWon | EntriesCommitted { .. } | RequestAnswered { .. } | EntriesStored { .. } | Note
+        EventData::Elected { .. }
+            | EventData::BallotWon
+            | EventData::EntriesCommitted { .. }
+            | EventData::RequestAnswered { .. }
+            | EventData::EntriesStored { .. }
+            | EventData::Note
     )
 }
 

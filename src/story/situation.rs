@@ -89,7 +89,8 @@ pub(super) fn describe_situation(view: &DetailedView) -> Caption {
     }
 }
 
-/// Why nobody has a quorum: too few nodes with the voting role, too few running nodes, or too few that reach each other.
+/// Why nobody has a quorum: too few nodes with the voting role, too few running nodes, or too few that reach each
+/// other.
 fn describe_no_majority(view: &DetailedView) -> Caption {
     let all = nodes_where(view, |_| true);
     let count = view.running().count() as u64;

@@ -52,8 +52,8 @@ pub(crate) struct CaptionReader {
 }
 
 impl CaptionReader {
-    /// A reader that can go forward to the event `number`, which is logged at the time `at`. It reuses the `last` reader
-    /// if that is shortly before the event, and otherwise starts from the beginning.
+    /// A reader that can go forward to the event `number`, which is logged at the time `at`. It reuses the `last`
+    /// reader if that is shortly before the event, and otherwise starts from the beginning.
     pub(crate) fn before(cluster: &Playground, number: u64, at: Time, last: Option<Self>) -> Result<Self, Refused> {
         let branch = cluster.current_branch();
         let source = (branch, cluster.branch_script(branch)?.script.len());

@@ -69,24 +69,25 @@ fn outcome_caption(events: Vec<LoggedEvent>, context: SceneContext<'_>) -> Optio
 
 /// The first event of a step, unless it is already a reaction to something.
 fn logged_trigger(event: &LoggedEvent, captions: &StepCaptions, messages: &MessageChanges) -> Option<Caption> {
-    use EventData::*;
     let quote = Caption::quote(event);
     let as_in_lab = captions.caption_of(event.line.number).unwrap_or_else(|| quote.clone());
     match event.data {
         // The Lab's sentence would tell whether the node was the leader, or what it has forgotten.
-        Crashed { .. } | Restarted => Some(quote),
-        MessageLost { .. } => Some(name_payload(quote, "lost", &messages.lost).unwrap_or(as_in_lab)),
-        TimerFired { timer: TimerName::Retry } | TimerTriggered { timer: TimerName::Retry }
+        EventData::Crashed { .. } | EventData::Restarted => Some(quote),
+        EventData::MessageLost { .. } => Some(name_payload(quote, "lost", &messages.lost).unwrap_or(as_in_lab)),
+        EventData::TimerFired { timer: TimerName::Retry } | EventData::TimerTriggered { timer: TimerName::Retry }
             if messages.asks_for_votes() =>
         {
             let receivers = messages.sent.iter().map(|card| Value::Process(card.to)).collect();
             Some(quote.into_kind("asks-again").with_list("nodes", receivers))
         }
-        TimerFired { .. } | TimerTriggered { .. } => {
+        EventData::TimerFired { .. } | EventData::TimerTriggered { .. } => {
             Some(messages.heartbeats().unwrap_or_else(|| quote.into_kind("timer-triggered")))
         }
-        MessageDelayed { .. } | MessageDuplicated | MessageHeld => Some(as_in_lab),
-        RequestSent { .. } | RequestTimedOut { .. } | AdminCommandReceived => Some(as_in_lab),
+        EventData::MessageDelayed { .. } | EventData::MessageDuplicated | EventData::MessageHeld => Some(as_in_lab),
+        EventData::RequestSent { .. } | EventData::RequestTimedOut { .. } | EventData::AdminCommandReceived => {
+            Some(as_in_lab)
+        }
         _ => event.is_fault.then_some(as_in_lab),
     }
 }

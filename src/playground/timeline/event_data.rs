@@ -2,7 +2,8 @@
 //!
 //! A protocol describes an event by a kind and named values, which is the form that programs and translations get. This
 //! file decodes that form, and is the only place that does. A variant has only the values that some code needs: to get
-//! another one, add a field with the name that `docs/kinds.md` lists for it.
+//! another one, add a field with the name that `docs/kinds.md` lists for it. `cargo test --lib event_data` checks these
+//! names, and a debug build panics on an event whose value has another type.
 
 use crate::kv::{Command, Read};
 use crate::protocol::view::client_command;

@@ -461,7 +461,7 @@ pub(in crate::raft) const FUZZED_OPTIONS: &[(&str, &str)] = &[
     ("session_timeout", "3600s"),
 ];
 
-/// Options that must not change during a run, or only together.
+/// Options that a swarm sets for a whole run, such as those that must not change during a run, or only together.
 pub(in crate::raft) const SWARM_VARIANTS: &[&[(&str, &str)]] = &[
     &[("noop", "false")],
     &[("sessions", "false")],

@@ -21,8 +21,8 @@
 // | userAction       | the user changes the cluster  | frozenBySeek, pausedBySeek      | frozen, paused       |
 // | unpause          | another run, a lecture's Play | the four paused states          | idle                 |
 //
-// In any other state, an event changes nothing. An open menu stops the picture without a change of state; see
-// `Playhead.hold`.
+// In any other state, an event changes nothing. Undo or a seek sends `pause`, and then `seek` unless the user had
+// paused already. An open menu stops the picture without a change of state; see `Playhead.hold`.
 
 /** @typedef {keyof typeof TRANSITIONS} StateName */
 

@@ -58,7 +58,8 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
                 }
             }
         }
-        // Programs assign a reason to the election result before it, so each node keeps its own, even if another has the same.
+        // Programs assign a reason to the election result before it, so each node keeps its own, even if another has
+        // the same.
         facts.list.extend(reasons.list);
         facts.cite(reasons.steps);
     }
