@@ -28,7 +28,10 @@ mod tree;
 
 pub(crate) use branch::RoleStep;
 pub(crate) use epoch_colors::EpochColor;
-pub(crate) use event_data::{ElectionReason, EventData, MismatchReason, RefusalReason, SkipReason, TimerName};
+pub(crate) use event_data::{ElectionReason, EventData, RefusalReason, SkipReason};
+// Only `story` needs these.
+#[cfg(any(feature = "room", target_arch = "wasm32"))]
+pub(crate) use event_data::{MismatchReason, TimerName};
 pub use event_log::LoggedEvent;
 pub(crate) use given_logs::GivenLogs;
 pub(crate) use interruption::Future;
