@@ -1,4 +1,4 @@
-// The dialog "Type logs", and the two questions about its state. www/test/typed-logs.test.js has all spellings.
+// The dialog "Type logs", and the two questions about its state. www/test/pasted-logs.js has the formats.
 import { expect, expectAccessible, test } from './fixtures.js';
 import { barButton, button, chooseInBar, copyLink, openPage, openSection, readView } from './page.js';
 
@@ -17,6 +17,7 @@ test('typed logs start a paused run that can be asked about and shared', async (
 
   await field.fill(LOGS);
   await expect(dialog).toContainText('n2, n3, n4 and n5 start in term 5');
+  await expect(dialog.getByRole('group', { name: 'Read as 5 servers' }).getByRole('row').nth(2)).toHaveText('n2 114');
   await field.press('Control+Enter');
   await expect(page.locator('.sentence')).toHaveText(/start with these logs/);
   expect(await readView(page, 'steps')).toBe(0);

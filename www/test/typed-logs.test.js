@@ -99,7 +99,7 @@ test('an error names its line, and leaves no scenario', () => {
     ['n1: 1\nn3: 1', /^2: server 2 has no line/],
     ['n1: 1\nN1: 1', /^2: line 1 is also named/],
     ['n1: 1\nS1: 1', /^2: server 1 has two lines/],
-    ['\t1\t2\t3\nS1\t1\t1\t2', /^1: this line names no server/],
+    ['\t1\t1\t3\nS1\t1\t1\t2', /^1: this line names no server/],
     [ten, /^10: too many servers/],
     ['n1: 1\n'.repeat(100_000), /^1: this text is too long/],
   ];

@@ -1,4 +1,4 @@
-// Logs as a text with a line per server, such as `n1: 1 1 2`. `read_logs` parses it; see src/scenario/typed_logs.rs.
+// Logs as a text with a line per server, such as `n1: 1 1 2`. `read_logs` parses it; see src/scenario/typed_logs/.
 
 import { editScenario } from './edit-scenario.js';
 

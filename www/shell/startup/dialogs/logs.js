@@ -4,6 +4,7 @@ import { html, nothing, render } from 'lit-html';
 import { withOpeningScene, writeCurrentLogs } from '../../../core/session/typed-logs.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+import { logsGrid } from './logs-grid.js';
 import { dialogTexts } from './texts.js';
 
 /** @import { App } from '../../../core/session/app.js' */
@@ -17,6 +18,7 @@ const TYPING_PAUSE = 400;
 const MIN_ROWS = 5;
 /** A longer field would push the button out of reach. No valid text needs that many lines, except for comments. */
 const MAX_ROWS = 40;
+const MAX_LISTED_LINES = 20;
 
 class LogsDialog {
   #app;
@@ -146,16 +148,16 @@ class LogsDialog {
     );
   }
 
-  /** The field, with line numbers on one side and the problems on the other. */
+  /** The field, with line numbers on one side and on the other what was read from it. */
   #editor() {
     const lineCount = this.#text.split('\n').length;
     const rows = Math.min(MAX_ROWS, Math.max(MIN_ROWS, lineCount + 1));
     const numbers = Array.from({ length: Math.min(lineCount, rows) }, (_, at) => at + 1);
-    // A text can have any number of headings, and the notes about them would hide an error.
-    const isShown = (/** @type {Problem} */ { severity, line }) => severity !== 'note' || line <= MAX_ROWS;
-    const problems = this.#logs.problems.filter(isShown).sort((one, other) => one.line - other.line);
+    const { problems, logs } = this.#logs;
+    const notes = problems.filter(({ severity }) => severity === 'note');
+    const faults = problems.filter(({ severity }) => severity !== 'note');
     const number = (/** @type {number} */ line) => {
-      const severities = problems.filter((problem) => problem.line === line).map(({ severity }) => `has-${severity}`);
+      const severities = faults.filter((problem) => problem.line === line).map(({ severity }) => `has-${severity}`);
       return html`<div class=${severities.join(' ')}>${line}</div>`;
     };
     // A field that scrolls would move its lines away from their numbers.
@@ -171,33 +173,39 @@ class LogsDialog {
           autocomplete="off"
           autocapitalize="off"
           aria-invalid=${this.#logs.scenario === undefined ? 'true' : nothing}
-          aria-describedby="logs-problems logs-remark logs-hint"
+          aria-describedby="logs-problems logs-notes logs-remark logs-hint"
           .value=${this.#initial.text}
           @input=${this.#edit}
           @keydown=${this.#startOnCtrlEnter}
         ></textarea>
       </div>
-      <div id="logs-problems" role="status">${this.#problemList(problems, scrolls)}</div>
+      <div class="logs-reading">
+        <div id="logs-problems" role="status">${this.#problemList(faults)}</div>
+        ${logsGrid(logs, this.#words.grid)}
+      </div>
+      <div id="logs-notes" role="status">${this.#problemList(notes)}</div>
     </div>`;
   }
 
   /**
-   * Each problem begins level with its line, unless those above it need more room. To that end they are wrapped in a
-   * box that is at least as high as the lines above.
+   * A text that applies to several lines, such as the note about a heading, appears once with all of them.
    *
-   * @param {Problem[]} problems in the order of their lines
-   * @param {boolean} scrolls whether the field does, so that its lines have no fixed place
+   * @param {Problem[]} problems
    */
-  #problemList(problems, scrolls) {
-    /** @type {unknown} */
-    let list = nothing;
-    for (const { line, severity, text } of problems) {
-      list = html`<div class="logs-above" .style="--lines: ${scrolls ? 0 : line - 1}">${list}</div>
-        <p class="has-${severity}">
-          <b>${this.#words.severities[severity]} ${line}:</b> <span lang="en">${withCode(text)}</span>
-        </p>`;
+  #problemList(problems) {
+    /** @type {Map<string, { severity: Problem['severity'], lines: Set<number> }>} */
+    const byText = new Map();
+    for (const { line, severity, text } of problems.sort((one, other) => one.line - other.line)) {
+      const group = byText.get(text) ?? { severity, lines: new Set() };
+      group.lines.add(line);
+      byText.set(text, group);
     }
-    return list;
+    return [...byText].map(([text, { severity, lines }]) => {
+      const listed = [...lines].slice(0, MAX_LISTED_LINES).join(', ') + (lines.size > MAX_LISTED_LINES ? ', …' : '');
+      return html`<p class="has-${severity}">
+        <b>${this.#words.severities[severity](lines.size > 1)} ${listed}:</b> <span lang="en">${withCode(text)}</span>
+      </p>`;
+    });
   }
 }
 

@@ -5,14 +5,24 @@ export const texts = {
   logs: {
     title: 'Logs eingeben',
     label: 'Eine Zeile pro Server, mit der Amtszeit jedes Eintrags',
-    hint: 'Tippe `n1: 1 1 2 4`, oder füge Zeilen wie `S1 1,1,2,4` aus einer Tabelle ein.',
+    hint: 'Tippe `n1: 1 1 2 4`, oder füge eine Tabelle oder Listen ein. Schreibe `-` für ein leeres Log.',
     remarks: {
       empty: 'Die aktuellen Logs sind alle leer.',
       notRaft: 'Das ist ein Beispiel, denn der aktuelle Cluster nutzt nicht Raft.',
       snapshot: 'Das ist ein Beispiel, denn ein Snapshot hat einen Teil der aktuellen Logs ersetzt.',
       tooLong: 'Das ist ein Beispiel, denn die aktuellen Logs sind zu lang für dieses Feld.',
     },
-    severities: { error: 'Fehler in Zeile', warning: 'Warnung zu Zeile', note: 'Zeile' },
+    severities: {
+      error: (isPlural) => (isPlural ? 'Fehler in den Zeilen' : 'Fehler in Zeile'),
+      warning: (isPlural) => (isPlural ? 'Warnung zu den Zeilen' : 'Warnung zu Zeile'),
+      note: (isPlural) => (isPlural ? 'Zeilen' : 'Zeile'),
+    },
+    grid: {
+      count: (servers) => `Gelesen als ${servers} Server`,
+      index: 'Index',
+      empty: 'leeres Log',
+      more: (entries) => `und ${entries} mehr`,
+    },
     start: 'Starten',
     startAnyway: 'Trotzdem starten',
     effect:

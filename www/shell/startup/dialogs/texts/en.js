@@ -4,14 +4,24 @@ export const texts = {
   logs: {
     title: 'Type logs',
     label: 'One line per server, with the term of each entry',
-    hint: 'Type `n1: 1 1 2 4`, or paste rows such as `S1 1,1,2,4` from a sheet.',
+    hint: 'Type `n1: 1 1 2 4`, or paste a table or lists. Write `-` for an empty log.',
     remarks: {
       empty: 'The current logs are all empty.',
       notRaft: 'This is an example, because the current cluster doesn’t run Raft.',
       snapshot: 'This is an example, because a snapshot has replaced part of the current logs.',
       tooLong: 'This is an example, because the current logs are too long to show here.',
     },
-    severities: { error: 'Error in line', warning: 'Warning for line', note: 'Line' },
+    severities: {
+      error: (/** @type {boolean} */ isPlural) => (isPlural ? 'Error in lines' : 'Error in line'),
+      warning: (/** @type {boolean} */ isPlural) => (isPlural ? 'Warning for lines' : 'Warning for line'),
+      note: (/** @type {boolean} */ isPlural) => (isPlural ? 'Lines' : 'Line'),
+    },
+    grid: {
+      count: (/** @type {number} */ servers) => `Read as ${servers} ${servers === 1 ? 'server' : 'servers'}`,
+      index: 'index',
+      empty: 'empty log',
+      more: (/** @type {number} */ entries) => `and ${entries} more`,
+    },
     start: 'Start',
     startAnyway: 'Start anyway',
     effect: 'This replaces the current run with a paused Raft cluster that has no leader and knows of no commit.',
