@@ -126,6 +126,7 @@ export const READ = [
 
   // Markdown and drawn tables.
   ['| | 1 | 2 | 3 |\n|:--|:-:|:-:|:-:|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |', THREE],
+  ['|1|2|3|\n|-|-|-|\n|1|1|2|\n|1|1||\n|1|||', THREE],
   ['Server | Log\n--- | ---\n**S1** | `1 1 2`\n**S2** | -\n**S3** | `1`', WITH_EMPTY],
   ['| Server / Index | 1 | 2 | 3 |\n|-|-|-|-|\n| A | 1 | 1 | 2 |\n| B | - | - | - |\n| C | 1 | | |', WITH_EMPTY],
   ['| # | 1 | 2 | 3 |\n| - | - | - | - |\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 |\n| S3 | 1 |', THREE],

@@ -20,7 +20,9 @@ test('pasted logs are read as they were meant, with any line ending', () => {
     assert.equal(written(logs), expected, `${text}\n${problemsOf(text, 'error')}`);
     const plain = logs.map((terms, at) => `n${at + 1}: ${terms.join(' ')}`).join('\n');
     assert.equal(scenario, wasm.read_logs(plain).scenario, text);
-    assert.deepEqual(wasm.read_logs(`${text}\n`.replaceAll('\n', '\r\n')).logs, logs, text);
+    for (const ending of ['\r\n', '\r']) {
+      assert.deepEqual(wasm.read_logs(`${text}\n`.replaceAll('\n', ending)).logs, logs, text);
+    }
   }
 });
 
@@ -52,4 +54,9 @@ test('without names, a first row that counts up stays a log, and a remark says s
   assert.equal(written(wasm.read_logs('1 2 3\n1 2').logs), '1 2 3 / 1 2');
   assert.match(problemsOf('1 2 3\n1 2', 'note').join(), /^1: this line is read as a log/);
   assert.match(problemsOf('1 2 3 4\n1 1 2', 'warning').join(), /^1: this line is read as a log/);
+});
+
+test('an unknown heading or a total among the servers gets a warning', () => {
+  assert.match(problemsOf('Rechner,1,2\nS1,1,2\nS2,1', 'warning').join(), /^1: `Rechner` is read as a server/);
+  assert.match(problemsOf('S1,1,1\nS2,1\nTotal,2,2', 'warning').join(), /^3: `Total` is read as a server/);
 });

@@ -3,11 +3,10 @@
 use super::words::{has_digit, has_letter, is_number, is_one_of};
 
 /// Other spellings of the few characters that the later steps know.
-const SPELLINGS: [(&str, &str); 19] = [
+const SPELLINGS: [(&str, &str); 18] = [
     // Slides and word processors have line breaks that a text field shows within one line.
     ("\u{b}", " / "),
     ("\u{2028}", " / "),
-    ("\r", " / "),
     ("\u{feff}", ""),
     ("：", ":"),
     ("，", ","),
@@ -36,9 +35,8 @@ const STYLE_COMMANDS: &str = "textbf textit texttt text emph mathbf mathrm bf un
 
 /// What is left of a line. The cells of a LaTeX row are then separated by `|`.
 pub(super) fn strip(line: &str) -> String {
-    let is_rule = !line.chars().any(char::is_alphanumeric) && RULE_SIGNS.iter().any(|sign| line.contains(sign));
     let is_fence = line.trim_start().strip_prefix("```").is_some_and(|language| !has_digit(language));
-    if is_rule || is_fence {
+    if is_rule(line) || is_fence {
         return String::new();
     }
     let mut text = without_comment(line).to_string();
@@ -49,6 +47,10 @@ pub(super) fn strip(line: &str) -> String {
         text = text.replace(other, usual);
     }
     without_list_marker(&without_go_types(&text))
+}
+
+pub(super) fn is_rule(line: &str) -> bool {
+    !line.chars().any(char::is_alphanumeric) && RULE_SIGNS.iter().any(|sign| line.contains(sign))
 }
 
 fn without_comment(line: &str) -> &str {

@@ -57,7 +57,8 @@ impl TypedLogs {
             logs.report(1, Severity::Error, format!("this text is too long: the limit is {MAX_BYTES} bytes"));
             return logs;
         }
-        let mut rows = logs.find_servers(pieces::cut(text).iter().filter_map(Row::new).collect());
+        let text = &text.replace("\r\n", "\n").replace('\r', "\n");
+        let mut rows = logs.find_servers(text, pieces::cut(text).iter().filter_map(Row::new).collect());
         logs.check_count(&mut rows);
         logs.account_for_lines(text, &rows);
         logs.check_terms(&rows);

@@ -2,6 +2,7 @@
 
 use std::ptr;
 
+use super::markup::is_rule;
 use super::row::{Row, cells_in};
 use super::words::{
     BLANKS, HEADINGS, SEPARATORS, SERVERS, TITLES, has_digit, has_letter, has_run_of_numbers, is_number, is_one_of,
@@ -17,7 +18,7 @@ const UNLIKELY_RUN_OF_TERMS: usize = 4;
 
 impl TypedLogs {
     /// Keeps the rows of servers, and reports the rows that are ambiguous.
-    pub(super) fn find_servers(&mut self, rows: Vec<Row>) -> Vec<Row> {
+    pub(super) fn find_servers(&mut self, text: &str, rows: Vec<Row>) -> Vec<Row> {
         let table = Table::new(&rows);
         let roles: Vec<_> = rows.iter().map(|row| role_of(row, &table)).collect();
         let mut servers = Vec::new();
@@ -36,19 +37,32 @@ impl TypedLogs {
                 Err(why) => self.report(row.line(), Severity::Error, why),
             }
         }
-        self.remove_unlabeled_indexes(&mut servers);
+        self.remove_unlabeled_indexes(text, &mut servers);
         self.attach_separate_names(&mut servers);
+        self.warn_of_odd_name(&servers);
         servers
     }
 
-    /// A row that counts up to the longest log is the row of indexes if other rows have names. If none has, it may be a
-    /// log, and so it stays.
-    fn remove_unlabeled_indexes(&mut self, rows: &mut Vec<Row>) {
+    /// No list has every word for a heading or a total, so a single unusual name among usual ones is pointed out.
+    fn warn_of_odd_name(&mut self, rows: &[Row]) {
+        let odd: Vec<&Row> = rows.iter().filter(|row| !is_server_name(&row.name)).collect();
+        let [row] = odd[..] else { return };
+        if rows.len() > 2 && !row.name.is_empty() {
+            let why = format!("`{}` is read as a server: if it is none, remove this line", excerpt(&row.name));
+            self.report(row.line(), Severity::Warning, why);
+        }
+    }
+
+    /// A row that counts up to the longest log is the row of indexes if other rows have names, or if it heads a
+    /// Markdown table. Otherwise it may be a log, and so it stays.
+    fn remove_unlabeled_indexes(&mut self, text: &str, rows: &mut Vec<Row>) {
         let longest = longest_log(rows);
         let spans_all = |row: &Row| numbers_in(&row.log).len() == longest && counts_up(&words_in(&row.log));
         let Some(position) = rows.iter().position(|row| row.name.is_empty() && spans_all(row)) else { return };
         let has_named_log = rows.iter().any(|row| !row.name.is_empty() && !row.is_only_name());
-        if has_named_log && longest > 1 {
+        let next_line = text.lines().nth(rows[position].line()).unwrap_or_default();
+        let is_markdown_heading = position == 0 && rows.len() > 1 && is_rule(next_line) && next_line.contains('|');
+        if (has_named_log && longest > 1) || is_markdown_heading {
             rows.remove(position);
         } else if position == 0 && rows.len() > 1 && longest > 2 {
             let severity = if longest < UNLIKELY_RUN_OF_TERMS { Severity::Note } else { Severity::Warning };
