@@ -1,6 +1,17 @@
 // The dialog "Type logs", and the two questions about its state. www/test/pasted-logs.js has the formats.
 import { expect, expectAccessible, test } from './fixtures.js';
-import { barButton, button, chooseInBar, copyLink, openPage, openSection, readView } from './page.js';
+import {
+  barButton,
+  button,
+  chooseInBar,
+  copyLink,
+  goToPlace,
+  openPage,
+  openSection,
+  readSession,
+  readView,
+  ruleSwitch,
+} from './page.js';
 
 const LOGS = 'n1: 1 1 2 2 5\nn2: 1 1 4\nn3: 1 1 2 2\nn4: 1 1 2\nn5: 1';
 
@@ -52,4 +63,24 @@ test('typed logs start a paused run that can be asked about and shared', async (
 
   await button(await openSection(page, 'Cluster'), 'Type logs…').click();
   await expect(field).toHaveValue(LOGS);
+});
+
+test('Break it switches a rule off on typed logs, and offers them again after a search elsewhere', async ({ page }) => {
+  await openPage(page, '?story=election');
+  await chooseInBar(page, 'Type logs…');
+  await page.getByRole('dialog').getByRole('textbox').fill('1 1 2 / 1 1 2 / 1');
+  await page.keyboard.press('Control+Enter');
+  await expect(page.locator('.sentence')).toHaveText(/start with these logs/);
+  await goToPlace(page, 'Break it');
+  await expect(page.getByText('The switches act on your logs.')).toBeVisible();
+
+  await ruleSwitch(page, 'Vote only for an up-to-date log').uncheck();
+  expect([await readSession(page, 'activeBugs'), await readView(page, 'last_slot')]).toEqual([['skip_up_to_date'], 3]);
+
+  await page.getByRole('combobox', { name: 'How to search' }).selectOption('Random faults');
+  await expect(page.getByText('This search starts without your logs.')).toBeVisible();
+  await ruleSwitch(page, 'Vote only for an up-to-date log').check();
+  await button(page, 'Back to your logs').click();
+  await expect(page.locator('.sentence')).toHaveText(/start with these logs/);
+  expect(await readView(page, 'last_slot')).toBe(3);
 });

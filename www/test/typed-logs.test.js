@@ -2,8 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MAX_ENTRIES, withOpeningScene, writeCurrentLogs } from '../core/session/typed-logs.js';
+import { MAX_ENTRIES, hasTypedLogs, withOpeningScene, writeCurrentLogs } from '../core/session/typed-logs.js';
 import { loadLanguage } from '../core/texts/languages.js';
+import { restartWithout } from '../views/break-it/bug-runs.js';
+import { listRules } from '../views/break-it/rules.js';
 import { openText, wasm } from './packages.js';
 import { openStage, textOf } from './stories.js';
 
@@ -161,4 +163,14 @@ test('the dialog says why it shows no current entry, and its text is valid', asy
     assert.equal(remark, expected);
     assert.deepEqual(wasm.read_logs(text).problems, [], expected);
   }
+});
+
+test('a restart without a rule keeps typed logs, and the given logs of a story do not count as typed', async () => {
+  const text = 'n1: 1 1 2\nn2: 1\nn3: ';
+  const { app, session } = await openTyped(text);
+  const rules = listRules(wasm).filter(({ name }) => name === 'skip_up_to_date');
+  assert.ok(await restartWithout(app, rules));
+  assert.deepEqual([session.activeBugs, writeCurrentLogs(session)], [['skip_up_to_date'], { text }]);
+  assert.ok(hasTypedLogs(session));
+  assert.ok(!hasTypedLogs((await openStage(textOf('figure_7'))).session));
 });

@@ -67,3 +67,19 @@ export function writeCurrentLogs(session) {
  */
 export const withOpeningScene = (wasm, scenario) =>
   editScenario(wasm, scenario, { title: TITLE, script: `say "${CAPTION}"\n` });
+
+/**
+ * The settings that give the servers their first state, unless they belong to a story. The user has typed these, and
+ * cannot get them back from a list of stories.
+ *
+ * @param {Session} session
+ */
+export function typedSettings(session) {
+  const script = session.outline.story ? '' : session.script();
+  if (!script) return [];
+  const entries = session.wasm.scenario_entries(script);
+  return entries.filter(([name]) => name.startsWith('given.')).map(([name, value]) => [name, value]);
+}
+
+/** @param {Session} session */
+export const hasTypedLogs = (session) => typedSettings(session).length > 0;

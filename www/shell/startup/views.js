@@ -1,6 +1,7 @@
 // The three views of a run: the stage for everybody, the Lab with all instruments, and Break it.
 
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
+import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { NEWER, isNewer } from '../../core/model/formats.js';
 import { ENGLISH, withTexts } from '../../core/texts/languages.js';
 import { frontPageRun } from '../front-page/run.js';
@@ -74,6 +75,22 @@ export class Views {
     this.#addViewPanels();
     this.#addMenus();
     this.#addPresentingPanels();
+    findHeader().addEventListener('click', (event) => this.#takeLogsToBreakIt(event));
+  }
+
+  /**
+   * The header's link to Break it loads the page anew with an empty cluster, which would discard typed logs.
+   *
+   * @param {MouseEvent} event
+   */
+  #takeLogsToBreakIt(event) {
+    const link = /** @type {Element} */ (event.target).closest('[data-place="break"]');
+    const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey;
+    const isPresenting = this.#lecture !== undefined || document.querySelector('.recorder') !== null;
+    if (!link || opensElsewhere || isPresenting || !hasTypedLogs(this.#app.session)) return;
+    event.preventDefault();
+    link.closest('details')?.removeAttribute('open');
+    this.#app.load(() => this.#show('break'));
   }
 
   /** Lets keys, menus and other views switch the view, and open what belongs to one. */

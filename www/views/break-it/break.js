@@ -1,6 +1,7 @@
 // Break it: the visitor switches off a rule, and watches a run in which a guarantee fails without it.
 
 import { html, nothing, render } from 'lit-html';
+import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { replaceOptions } from '../../core/widgets/address.js';
 import { withCode } from '../../core/widgets/code.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
@@ -41,6 +42,12 @@ class BreakView {
   #mode = 'fuzz';
   /** Whether a rule stays off when the next one is switched off. */
   #allowsSeveral = false;
+  /**
+   * The last run with typed logs that the visitor has brought. A search can replace it, so its scenario is kept.
+   *
+   * @type {{ runId: number, script: string } | undefined}
+   */
+  #typedRun;
 
   /**
    * @param {App} app
@@ -120,7 +127,15 @@ class BreakView {
   #adoptRun() {
     this.#search.end();
     this.#setOff(rulesOffIn(this.#rules, this.#app.session));
+    if (hasTypedLogs(this.#app.session)) this.#keepTypedRun();
     this.#runChooser.adopt();
+  }
+
+  #keepTypedRun() {
+    const { session } = this.#app;
+    this.#typedRun = { runId: session.runId, script: session.script() };
+    // Two modes start a new cluster, and exploring from here hardly ever ends with the five servers of an exercise.
+    if (!this.#changesRun) this.#choose('hand');
   }
 
   /** Whether the switches act on the run on the stage, which then stays. */
@@ -254,12 +269,26 @@ class BreakView {
     };
     return html`<h2 tabindex="-1">Switch off a rule</h2>
       <p class="muted">
-        A search finds a run that fails without it.${this.#allowsSeveral ? '' : ' Only one rule is off at a time.'}
+        ${this.#mode === 'hand' ? '' : 'A search finds a run that fails without it.'}
+        ${this.#allowsSeveral ? '' : 'Only one rule is off at a time.'}
       </p>
+      ${this.#typedLogsNote()}
       ${this.#list.template(
         { rules, off: this.#search.rules, onSwitch },
         html`<a href="?check" @click=${check}>Check your own history</a>`,
       )}`;
+  }
+
+  /** Says what a switch does to typed logs, and offers the way back once their run has been replaced. */
+  #typedLogsNote() {
+    if (!this.#typedRun) return nothing;
+    const { runId, script } = this.#typedRun;
+    if (runId === this.#app.session.runId) {
+      const note = this.#changesRun ? 'The switches act on your logs.' : 'This search starts without your logs.';
+      return html`<p role="status">${note}</p>`;
+    }
+    const reopen = () => this.#app.open('bugs', script, { isPaused: true });
+    return html`<p><button type="button" @click=${reopen}>Back to your logs</button></p>`;
   }
 
   #options() {

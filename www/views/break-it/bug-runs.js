@@ -1,5 +1,6 @@
 // Switches rules off in a run: in a new cluster, or in the one that runs.
 
+import { typedSettings, withOpeningScene } from '../../core/session/typed-logs.js';
 import { runTitle } from './words.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */
@@ -47,7 +48,7 @@ export function clusterWithout(wasm, rules, settings, { isExplored = false } = {
 }
 
 /**
- * Starts the cluster of the app again, with the bugs from its first step.
+ * Starts the cluster of the app again, with the bugs from its first step. Typed logs stay.
  *
  * @param {import('../../core/session/app.js').App} app
  * @param {Rule[]} rules
@@ -56,7 +57,11 @@ export function restartWithout(app, rules) {
   const { wasm, vocabulary, settings, view } = app.session;
   const sizes = vocabulary.counts.map(({ name, value }) => [name, settings[name] ?? value]);
   const same = { protocol: vocabulary.protocol, seed: view.seed, traffic: view.traffic, ...Object.fromEntries(sizes) };
-  return app.open('bugs', clusterWithout(wasm, rules, same));
+  const typed = typedSettings(app.session);
+  const scenario = clusterWithout(wasm, rules, { ...same, ...Object.fromEntries(typed) });
+  if (typed.length === 0) return app.open('bugs', scenario);
+  // The first election would change the logs before the user could choose a candidate.
+  return app.open('bugs', withOpeningScene(wasm, scenario), { isPaused: true });
 }
 
 /**
