@@ -202,8 +202,9 @@ class LogsDialog {
     }
     return [...byText].map(([text, { severity, lines }]) => {
       const listed = [...lines].slice(0, MAX_LISTED_LINES).join(', ') + (lines.size > MAX_LISTED_LINES ? ', …' : '');
+      const { one, several } = this.#words.severities[severity];
       return html`<p class="has-${severity}">
-        <b>${this.#words.severities[severity](lines.size > 1)} ${listed}:</b> <span lang="en">${withCode(text)}</span>
+        <b>${lines.size > 1 ? several : one} ${listed}:</b> <span lang="en">${withCode(text)}</span>
       </p>`;
     });
   }

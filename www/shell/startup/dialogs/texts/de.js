@@ -13,9 +13,9 @@ export const texts = {
       tooLong: 'Das ist ein Beispiel, denn die aktuellen Logs sind zu lang für dieses Feld.',
     },
     severities: {
-      error: (isPlural) => (isPlural ? 'Fehler in den Zeilen' : 'Fehler in Zeile'),
-      warning: (isPlural) => (isPlural ? 'Warnung zu den Zeilen' : 'Warnung zu Zeile'),
-      note: (isPlural) => (isPlural ? 'Zeilen' : 'Zeile'),
+      error: { one: 'Fehler in Zeile', several: 'Fehler in den Zeilen' },
+      warning: { one: 'Warnung zu Zeile', several: 'Warnung zu den Zeilen' },
+      note: { one: 'Zeile', several: 'Zeilen' },
     },
     grid: {
       count: (servers) => `Gelesen als ${servers} Server`,

@@ -12,9 +12,9 @@ export const texts = {
       tooLong: 'This is an example, because the current logs are too long to show here.',
     },
     severities: {
-      error: (/** @type {boolean} */ isPlural) => (isPlural ? 'Error in lines' : 'Error in line'),
-      warning: (/** @type {boolean} */ isPlural) => (isPlural ? 'Warning for lines' : 'Warning for line'),
-      note: (/** @type {boolean} */ isPlural) => (isPlural ? 'Lines' : 'Line'),
+      error: { one: 'Error in line', several: 'Error in lines' },
+      warning: { one: 'Warning for line', several: 'Warning for lines' },
+      note: { one: 'Line', several: 'Lines' },
     },
     grid: {
       count: (/** @type {number} */ servers) => `Read as ${servers} ${servers === 1 ? 'server' : 'servers'}`,
