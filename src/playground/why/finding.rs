@@ -4,6 +4,7 @@
 
 use super::claim::Claim;
 use super::futures::{EntryFate, PossibleFuture};
+use super::log_end::LogEnd;
 use super::record::ElectionEvent;
 use super::step_record::{Rule, StepIndex, StepRecord};
 use super::subject::RequestName;
@@ -112,6 +113,8 @@ pub(crate) enum Finding {
     WouldLose(NodeId),
     StartsNoElection(NodeId),
     WouldSupport { node: NodeId, votes: NodeSet },
+    // The node would win `term`, after skipping one that is `used`.
+    TermSkipped { node: NodeId, used: u64, term: u64 },
     WouldBeBeaten { node: NodeId, rival: NodeId },
     WouldRefuse(Box<TriedRefusal>),
     VotesTooLate(NodeId),
@@ -151,6 +154,10 @@ pub(crate) enum Finding {
     HeldByMajority { slot: u64, holders: NodeSet, term: u64 },
     CopiesLost { leader: NodeId, slot: u64, nodes: NodeSet, dropped: bool },
     Possible { fate: EntryFate, holder: NodeId, slot: u64, future: Box<PossibleFuture> },
+    // The logs that are compared when `node` wins `epoch` in such a future.
+    WinnersLog { node: NodeId, epoch: String, end: LogEnd, voters: Vec<(NodeId, LogEnd)> },
+    // `nodes` are the `winners` with the entry. These follow from the logs, unless each election `is_tried` in a copy.
+    ElectableHolders { holder: NodeId, slot: u64, nodes: NodeSet, winners: NodeSet, is_tried: bool },
     NoOverwriteFound { node: NodeId, slot: u64 },
     Superseded { node: NodeId, entry: Slot },
     DiffersFromCommitted { node: NodeId, entry: Slot },

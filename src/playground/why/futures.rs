@@ -4,8 +4,10 @@
 //! The search tries each node as the leader. Other leaders crash and restart, all faults end, and then only messages
 //! from and to this node arrive and only its election timer runs out. So it is quick, but does not find every schedule.
 
+use super::log_end::LogEnd;
 use super::schedule::Schedule;
 use super::source::ExplainSource;
+use super::used_terms::UsedTerms;
 use crate::playground::view::{NodeCard, View};
 use crate::protocol::view::Slot;
 use crate::sim::{Links, Step};
@@ -49,6 +51,8 @@ pub(crate) struct PossibleFuture {
     pub epoch: String,
     /// The nodes that elect it; none if it leads already.
     pub votes: NodeSet,
+    /// The ends of all Raft logs when that election starts. Empty if it has started already.
+    pub logs: Vec<LogEnd>,
     /// The nodes that crash before they have written the entry to their disks.
     pub crashes: NodeSet,
     /// A node that has to lead first; see `interim_leader.rs`.
@@ -64,13 +68,17 @@ pub(super) struct Search<'a> {
     /// The node whose entry the question is about. Other nodes may have the same one.
     pub holder: NodeId,
     pub entry: &'a Slot,
+    /// Nodes that are down, and that no schedule may restart.
+    pub staying_down: NodeSet,
+    pub used_terms: &'a UsedTerms<'a>,
 }
 
 impl Search<'_> {
     /// Tries every node as the leader, with every opening that suits the fate, and returns the first success.
     pub(super) fn find(&self, fate: EntryFate) -> Option<PossibleFuture> {
         // The most instructive schedules come first: a leader that needs no election, then a node with a rival entry.
-        let mut cards: Vec<&NodeCard> = self.view.nodes.iter().collect();
+        let mut cards: Vec<&NodeCard> =
+            self.view.nodes.iter().filter(|card| !self.staying_down.contains(card.id)).collect();
         cards.sort_by_key(|card| {
             let needs_election = !card.is_leader();
             let has_empty_slot = card.slot(self.entry.index).is_none();
@@ -110,7 +118,7 @@ impl Search<'_> {
             return None;
         }
 
-        let mut schedule = Schedule::new(self.run.fork()?, node);
+        let mut schedule = Schedule::new(self.run, node, self.used_terms)?;
         strategy.play_opening(&mut schedule);
         let baseline = Baseline::new(&strategy, &schedule.view(self.entry.index));
 
@@ -119,11 +127,12 @@ impl Search<'_> {
             let view = schedule.view(self.entry.index);
             let card = &view.nodes[node.index()];
             // The answer names the node as the leader, so the schedule must end while it leads.
-            if card.is_leader() && strategy.has_met_fate(&view, &baseline) {
+            if schedule.has_rightful_leader() && strategy.has_met_fate(&view, &baseline) {
                 return Some(PossibleFuture {
                     node,
                     epoch: card.epoch_text(),
                     votes: schedule.supporters(),
+                    logs: schedule.logs_at_campaign,
                     crashes: baseline.lost_in_crash,
                     interim: None,
                     steps: schedule.steps,
@@ -191,8 +200,8 @@ impl Strategy<'_> {
     }
 
     /// Crashes the nodes that are in the way, ends all faults, and delivers or drops the messages in flight. Afterward,
-    /// all nodes run, and every leader other than the chosen node has been restarted.
-    fn play_opening(&self, schedule: &mut Schedule) {
+    /// all nodes run unless they are to stay down, and every leader other than the chosen node has been restarted.
+    fn play_opening(&self, schedule: &mut Schedule<'_>) {
         let start = self.search.view;
         for card in start.nodes.iter().filter(|card| card.up) {
             let may_forget_entry =
@@ -204,7 +213,7 @@ impl Strategy<'_> {
             }
         }
         // This also restarts the nodes that have just crashed.
-        schedule.take(Step::ResumeAll);
+        schedule.resume_all_but(self.search.staying_down);
         if start.links.iter().any(|link| link.cut) {
             schedule.take(Step::Heal(Links::All));
         }
@@ -252,7 +261,7 @@ impl Strategy<'_> {
 
     /// Begins a round: the chosen node sends heartbeats if it leads in `view`, and starts an election otherwise.
     /// Returns `None` if it cannot start one.
-    fn lead_or_campaign(&self, schedule: &mut Schedule, view: &View, rounds: &mut RoundCounts) -> Option<()> {
+    fn lead_or_campaign(&self, schedule: &mut Schedule<'_>, view: &View, rounds: &mut RoundCounts) -> Option<()> {
         let card = &view.nodes[self.node.index()];
         if !card.is_leader() {
             rounds.campaigns_in_a_row += 1;

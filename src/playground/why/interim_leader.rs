@@ -11,8 +11,8 @@ use crate::protocol::view::RoleMark;
 use crate::sim::{Links, Step};
 use crate::types::{MessageId, NodeId};
 
-/// A node may need one election to learn the current term.
-const MAX_CAMPAIGNS: u32 = 2;
+/// A node may need one election to learn the current term, and one to get past a term that has had a leader.
+const MAX_CAMPAIGNS: u32 = 3;
 
 /// Looks for a schedule in which an interim leader lowers the last terms of some logs, after which the usual search
 /// finds an overwrite. It tries each node that has the entry as that leader, but only in a Raft cluster without a
@@ -22,7 +22,8 @@ pub(super) fn find_overwrite(search: &Search<'_>) -> Option<PossibleFuture> {
     if !search.run.elects_by_votes() || nodes.iter().any(NodeCard::is_leader) {
         return None;
     }
-    let holders: Vec<&NodeCard> = nodes.iter().filter(|card| search.has_entry(card)).collect();
+    let takes_part = |card: &&NodeCard| !search.staying_down.contains(card.id);
+    let holders: Vec<&NodeCard> = nodes.iter().filter(takes_part).filter(|card| search.has_entry(card)).collect();
     holders.iter().find_map(|leader| {
         let followers: Vec<&NodeCard> =
             holders.iter().copied().filter(|card| would_lower_last_term(card, leader)).collect();
@@ -46,12 +47,12 @@ fn would_lower_last_term(follower: &NodeCard, leader: &NodeCard) -> bool {
 
 /// Makes a schedule that elects `leader`, and lets it change each of these followers' logs exactly once. `None` if it
 /// cannot win.
-fn lower_last_terms(search: &Search<'_>, leader: NodeId, followers: &[&NodeCard]) -> Option<Schedule> {
+fn lower_last_terms<'a>(search: &Search<'a>, leader: NodeId, followers: &[&NodeCard]) -> Option<Schedule<'a>> {
     let slot = search.entry.index;
-    let mut schedule = Schedule::new(search.run.fork()?, leader);
+    let mut schedule = Schedule::new(search.run, leader, search.used_terms)?;
     // Raft lets a leader send any number of entries at once. A larger batch would include one from its own term.
     schedule.take(Step::Set("batch".into(), "1".into()));
-    schedule.take(Step::ResumeAll);
+    schedule.resume_all_but(search.staying_down);
     if search.view.links.iter().any(|link| link.cut) {
         schedule.take(Step::Heal(Links::All));
     }
@@ -72,7 +73,7 @@ fn lower_last_terms(search: &Search<'_>, leader: NodeId, followers: &[&NodeCard]
     for _ in 0..MAX_CAMPAIGNS {
         schedule.campaign(&schedule.view(slot))?;
         schedule.settle_by_state(&may_arrive);
-        if leads(schedule.copy()) {
+        if schedule.has_rightful_leader() {
             return Some(schedule);
         }
     }

@@ -25,6 +25,7 @@
 //! | `record.rs`, `step_record.rs`, `summary.rs`, `request_log.rs` | the recent past |
 //! | `lookup.rs`, `causal_past.rs` | finding elections, entries, requests and the causal past of a step in it |
 //! | `futures.rs`, `interim_leader.rs`, `schedule.rs` | the search for a schedule that overwrites or commits an entry |
+//! | `used_terms.rs`, `log_end.rs` | what Raft's logs tell about past and future elections |
 //! | `questions/`, `subjects/`, `mechanisms/` | the diagnosis: each of these uses the next |
 //! | `layout.rs`, `overlap.rs`, `wording/` | ordering the findings, and turning them into claims |
 //! | `quiz.rs`, `votes.rs` | the short reasons for a question to a learner |
@@ -74,6 +75,7 @@ mod finding;
 mod futures;
 mod interim_leader;
 mod layout;
+mod log_end;
 mod lookup;
 mod mechanisms;
 mod overlap;
@@ -89,6 +91,7 @@ mod step_record;
 mod subject;
 mod subjects;
 mod summary;
+mod used_terms;
 mod votes;
 mod wording;
 

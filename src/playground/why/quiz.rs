@@ -93,7 +93,8 @@ fn shorten(mut facts: Vec<Finding>) -> Vec<Finding> {
 fn is_irrelevant(fact: &Finding) -> bool {
     let is_about_future =
         matches!(fact, Possible { .. } | NoOverwriteFound { .. } | OtherEntry { .. } | Stated(Point::Safe, _));
-    is_about_future || matches!(fact, RuleOfEvent(_) | Follows { .. } | Unexamined { .. })
+    let is_about_next_election = matches!(fact, WinnersLog { .. } | ElectableHolders { .. } | TermSkipped { .. });
+    is_about_future || is_about_next_election || matches!(fact, RuleOfEvent(_) | Follows { .. } | Unexamined { .. })
 }
 
 /// Whether a fact states a result without its reason.

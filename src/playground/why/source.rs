@@ -106,6 +106,8 @@ pub trait Trial: RunState + ExplainSource {
 #[derive(Default)]
 pub struct TriedElection {
     pub(super) wins: bool,
+    /// The number of the epoch that the candidate is in.
+    pub(super) epoch: u64,
     /// The nodes that supported the candidate.
     pub(super) supporters: NodeSet,
     /// The voters that did not answer.
@@ -174,6 +176,7 @@ impl TriedElection {
         }
         let Some(state) = trial.node(candidate) else { return };
         self.wins = state.mark == RoleMark::Crown;
+        self.epoch = state.epoch.map_or(0, |epoch| epoch.number);
         if let Some(tally) = state.tally {
             self.supporters = tally.granted.and(tally.voters);
             self.silent = tally.voters.minus(tally.granted).minus(tally.refused);

@@ -4,28 +4,10 @@
 
 use std::cmp::Ordering;
 
+use super::log_end::LogEnd;
 use super::run::Run;
-use crate::playground::view::View;
 use crate::protocol::{Sentence, claim};
 use crate::types::{NodeId, NodeSet};
-
-/// What a voter compares. The order of the fields is Raft's rule: first the term, then the length (§5.4.1).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct LogEnd {
-    term: u64,
-    index: u64,
-}
-
-impl LogEnd {
-    /// The term and index of a node's last entry, which its snapshot may have replaced.
-    fn of(node: NodeId, view: &View) -> LogEnd {
-        let state = &view.nodes[node.index()].node;
-        let last_entry = state.slots.last().map(|slot| &slot.epoch);
-        let snapshot = state.snapshot.as_ref().map(|snapshot| &snapshot.epoch);
-        let term = last_entry.or(snapshot).map_or(0, |epoch| epoch.number);
-        LogEnd { term, index: state.last_slot }
-    }
-}
 
 /// Says that `voter` has voted for `candidate`, and why if the record shows that.
 pub(super) fn word_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sentence {

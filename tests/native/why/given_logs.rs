@@ -235,6 +235,41 @@ fn an_entry_that_is_called_safe_in_a_random_run_stays() {
     assert!(promises > runs, "{promises}");
 }
 
+/// The first leader that a schedule elects in a term in which a log has an entry at its start.
+fn second_leader(start: &str, schedule: &[String]) -> Option<String> {
+    let mut run = play(&scenario(start)).into_cluster();
+    let entries = run.view(Some(1)).nodes.into_iter().flat_map(|card| card.node.slots);
+    let used_terms: Vec<u64> = entries.map(|slot| slot.epoch.number).collect();
+    schedule.iter().find_map(|step| {
+        run.apply(step).unwrap();
+        let mut leaders = run.view(None).nodes.into_iter().filter(NodeCard::is_leader);
+        let second = leaders.find(|card| used_terms.contains(&card.node.epoch.as_ref().unwrap().number))?;
+        Some(format!("{} after `{step}`", second.id))
+    })
+}
+
+#[test]
+fn no_schedule_elects_a_second_leader_in_a_term_of_the_given_logs() {
+    let mut schedules = 0;
+    for bug in ["length_only", "last_term_only", "skip_up_to_date", "half_quorum", "ignore_voted_for"] {
+        for seed in 0..20 {
+            let mut random = Random::new(seed);
+            let count = 3 + random.below(3);
+            let logs = random_logs(&mut random, count, 4);
+            let text = format!("bug = '{bug}'\npre_vote = {}\nscript = 'at 0ms'\n{}", seed % 4 == 0, given_logs(&logs));
+            let run = play(&scenario(&text)).into_cluster();
+            for (node, log) in (1..).map(NodeId).zip(&logs).filter(|(_, log)| !log.is_empty()) {
+                let answer = run.explanations().unwrap().facts(&format!("entry {node} {}", log.len())).unwrap();
+                for claim in answer.claims.iter().filter(|claim| !claim.schedule.is_empty()) {
+                    assert_eq!(second_leader(&text, &claim.schedule), None, "{text}\n{claim:?}");
+                    schedules += 1;
+                }
+            }
+        }
+    }
+    assert!(schedules > 100, "{schedules}");
+}
+
 fn has_claim(run: &Playground, question: &str, kind: &str) -> bool {
     run.explanations().unwrap().facts(question).unwrap().claims.iter().any(|claim| claim.kind == kind)
 }

@@ -13,7 +13,7 @@ const VERDICTS = [
   ...['safe', 'can-be-overwritten', 'no-overwrite-found', 'no-entry'],
 ];
 /** These claims would take the room of the reason. */
-const ASIDES = ['can-be-committed', 'other-entry'];
+const ASIDES = ['can-be-committed', 'other-entry', 'winners-log', 'electable-holders'];
 /**
  * In an answer to `elections`, the part about each node begins with one of these. The value says whether it leads or
  * wins.

@@ -8,11 +8,16 @@ use crate::playground::timeline::{EventData, RefusalReason};
 use crate::playground::view::NodeCard;
 use crate::playground::why::finding::{LaterReason, TriedRefusal};
 use crate::playground::why::mechanisms::{faults, missed_entries, progress, timing};
+use crate::playground::why::schedule::Schedule;
 use crate::playground::why::source::{RefusedSupport, TriedElection};
 use crate::playground::why::subjects::no_leader;
+use crate::playground::why::used_terms::UsedTerms;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run, Situation};
 use crate::protocol::{Claims, Point, Statement, Topic};
-use crate::types::NodeSet;
+use crate::types::{NodeId, NodeSet};
+
+/// How many terms that have had a leader a candidate skips at most.
+const MAX_SKIPPED_TERMS: u32 = 20;
 
 /// How an election would end for a node that started one now.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -90,6 +95,14 @@ fn electable_by_logs(run: &Run<'_>) -> Option<Claims> {
         return None;
     }
     Some(run.source.claims(Topic::Electable)).filter(|claims| !claims.list.is_empty())
+}
+
+/// The nodes that can win an election now, and whether it took trying that, because the logs alone do not tell.
+pub(super) fn possible_winners(run: &Run<'_>) -> (NodeSet, bool) {
+    match electable_by_logs(run) {
+        Some(by_logs) => (by_logs.electable, false),
+        None => (run.nodes_where(&|card| try_candidacy(run, card).0 != Prospect::Loses), true),
+    }
 }
 
 /// Rearranges an account that says for each node whether it would win an election. It then opens with `headline`, which
@@ -173,16 +186,36 @@ pub(crate) fn try_candidacy(run: &Run<'_>, card: &NodeCard) -> (Prospect, Facts)
     }
     match run.source.try_election(node) {
         Some(election) if election.wins => {
-            let votes = election.supporters.without(node);
+            let later = win_unused_term(run, node, election.epoch);
+            let votes = later.as_ref().unwrap_or(&election).supporters.without(node);
             if run.words.has_elections() {
                 reasons.add(Finding::WouldSupport { node, votes });
             }
+            reasons.add(later.map(|later| Finding::TermSkipped { node, used: election.epoch, term: later.epoch }));
             return (Prospect::Wins(votes), reasons);
         }
         Some(election) => note_defeat(run, &mut reasons, card, &election),
         None => reasons.add(Finding::StartsNoElection(node)),
     }
     (Prospect::Loses, reasons)
+}
+
+/// If the logs show that the term which a node has `won` in a copy has had a leader before, the election that it wins
+/// in a later term instead.
+fn win_unused_term(run: &Run<'_>, node: NodeId, won: u64) -> Option<TriedElection> {
+    let used_terms = UsedTerms::of(run.source);
+    if !used_terms.contains(won) {
+        return None;
+    }
+    let mut schedule = Schedule::new(run.source, node, &used_terms)?;
+    for _ in 0..=MAX_SKIPPED_TERMS {
+        schedule.campaign(&schedule.view(1))?;
+        schedule.settle(&|_| true);
+        if schedule.has_rightful_leader() {
+            return schedule.into_election();
+        }
+    }
+    None
 }
 
 /// Notes why a node would lose: another one wins first, or voters refuse or cannot answer.

@@ -5,6 +5,7 @@ use crate::playground::why::Run;
 use crate::playground::why::claim::rounded_time;
 use crate::playground::why::finding::Commit;
 use crate::playground::why::futures::PossibleFuture;
+use crate::playground::why::log_end::LogEnd;
 use crate::protocol::view::{Quorum, Slot};
 use crate::protocol::{Sentence, claim};
 use crate::sim::Step;
@@ -149,6 +150,80 @@ pub(super) fn can_be_overwritten(run: &Run<'_>, holder: NodeId, slot: u64, futur
             as_leader(run, future)
         ),
     }
+}
+
+/// Says why these voters accept the log of `node`, which has this `end`, in the election for `epoch`.
+pub(super) fn winners_log(
+    run: &Run<'_>,
+    node: NodeId,
+    epoch: &str,
+    end: LogEnd,
+    voters: &[(NodeId, LogEnd)],
+) -> Sentence {
+    let voters_whose_log = |matches: &dyn Fn(LogEnd) -> bool| -> NodeSet {
+        voters.iter().filter(|(_, own)| matches(*own)).map(|(id, _)| *id).collect()
+    };
+    let empty = voters_whose_log(&|own| own.index == 0);
+    let earlier = voters_whose_log(&|own| own.index > 0 && own.term < end.term);
+    let same = voters_whose_log(&|own| own.index > 0 && own.term == end.term && own.index <= end.index);
+    // Only a bug makes these vote for it.
+    let later = voters_whose_log(&|own| own.term > end.term);
+    let longer = voters_whose_log(&|own| own.term == end.term && own.index > end.index);
+
+    let log_of = |nodes: NodeSet| format!("the {} of {}", nodes.verb("log", "logs"), names(run, nodes));
+    let ends = |nodes: NodeSet| format!("{} {}", log_of(nodes), nodes.verb("ends", "end"));
+    let is = |nodes: NodeSet| nodes.verb("is", "are");
+    let is_by_rule = later.or(longer).is_empty();
+    let comparisons = if is_by_rule {
+        vec![
+            earlier.nonempty().map(|nodes| format!("{} in an earlier term", ends(nodes))),
+            same.nonempty().map(|nodes| format!("{} in the same term and {} not longer", ends(nodes), is(nodes))),
+            empty.nonempty().map(|nodes| format!("{} {} empty", log_of(nodes), is(nodes))),
+        ]
+    } else {
+        vec![
+            later.nonempty().map(|nodes| match end.index {
+                0 => format!("{} {} not", log_of(nodes), is(nodes)),
+                _ => format!("{} in a later term", ends(nodes)),
+            }),
+            longer.nonempty().map(|nodes| format!("{} in the same term and {} longer", ends(nodes), is(nodes))),
+        ]
+    };
+    let comparisons: Vec<String> = comparisons.into_iter().flatten().collect();
+    let last_term = end.term;
+    let epoch = epoch.to_string();
+    claim!(
+        "winners-log"(node, epoch, last_term, earlier, same, empty, later, longer),
+        "In the election for term {epoch}, {node}'s log counts as up to date{}: it {}, {} {}.",
+        if is_by_rule { "" } else { " only because of a bug" },
+        if end.index == 0 { "is empty".to_string() } else { format!("ends in term {last_term}") },
+        if is_by_rule { "and" } else { "but" },
+        comparisons.join(", and ")
+    )
+}
+
+/// Says which `nodes` have the entry of `holder`, among the `winners` of an election that starts now.
+pub(super) fn electable_holders(
+    run: &Run<'_>,
+    holder: NodeId,
+    slot: u64,
+    nodes: NodeSet,
+    winners: NodeSet,
+    tried: bool,
+) -> Sentence {
+    let can = if tried { "would" } else { "can" };
+    let text = if winners.is_empty() {
+        format!("As things stand, no node {can} win an election, with or without {holder}'s entry {slot}")
+    } else if nodes.is_empty() {
+        format!(
+            "No node that {can} win an election now has {holder}'s entry {slot}. That alone does not prove that it is \
+             lost, because who can win may change"
+        )
+    } else {
+        let has = nodes.verb("has", "have");
+        format!("The entry may also survive: {} {has} it and {can} win an election now", names(run, nodes))
+    };
+    claim!("electable-holders"(slot, holder, nodes, winners, tried), "{}.", text)
 }
 
 /// Words a future in which the entry that `holder` has in `slot` is committed.

@@ -17,6 +17,8 @@ pub(super) fn section(run: &Run<'_>, finding: &Finding) -> &'static str {
 
         TimedOut { .. } | LeaderWithoutMajority { .. } if !run.elects_by_votes() => "",
         TermsLost(LostTerms { failure: TermFailure::OldLog, .. }) | WonRegardingEntry { .. } => "Raft §5.4.1",
+        WinnersLog { .. } => "Raft §5.4.1",
+        TermSkipped { .. } => "Raft §5.2",
         CommittedBy { inherited: true, .. } | CommittedAgain { .. } => "Raft §5.4.2",
         VoteForgotten { .. } => "Raft Figure 2",
         SteppedDown { .. } => "Raft §5.1",

@@ -340,6 +340,11 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         WouldSupport { node, votes } => {
             claim!("would-support"(node, votes), "{votes} would support {node}, giving it a majority.")
         }
+        TermSkipped { node, used, term } => claim!(
+            "term-skipped"(node, used, term),
+            "This assumes that {node} campaigns for term {term}, because the logs show that term {used} has had a \
+             leader."
+        ),
         WouldBeBeaten { node, rival } if run.elects_by_votes() => {
             claim!("would-be-beaten"(node, rival), "{rival} would win first, in an election that is already under way.")
         }
@@ -464,6 +469,10 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             EntryFate::Overwritten => entries::can_be_overwritten(run, holder, slot, future),
             EntryFate::Committed => entries::can_be_committed(run, holder, slot, future),
         },
+        WinnersLog { node, ref epoch, end, ref voters } => entries::winners_log(run, node, epoch, end, voters),
+        ElectableHolders { holder, slot, nodes, winners, is_tried } => {
+            entries::electable_holders(run, holder, slot, nodes, winners, is_tried)
+        }
         NoOverwriteFound { node, slot } => claim!(
             "no-overwrite-found"(slot, node),
             "The search found no way to overwrite it, but it does not try every order of events."

@@ -196,3 +196,6 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
 /// Two logs with different entries of the same term.
 pub(super) const IMPOSSIBLE_START: &str = "num_nodes = 3\nscript = 'expect violation log-matching'\n\
     [given.n1]\nterm = 1\nlog = '1 put k v'\n[given.n2]\nterm = 1\nlog = '1 put k w'\n";
+
+/// n2 and n3 have elected the leader of term 8, but start without their votes. A bug can make them accept n1's log.
+pub(super) const VOTES_NOT_GIVEN: &str = "num_nodes = 3\n[given]\nn1.log = '5 6 7'\nn2.log = '5 8'\nn3.log = '5 8 8'\n";

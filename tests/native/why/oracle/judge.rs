@@ -55,6 +55,9 @@ const DEPEND_ON_ANSWER: &[&str] = &[
     "won-regarding-entry",
     "appended",
     "copy-outdated",
+    "winners-log",
+    "would-win",
+    "would-support",
 ];
 
 pub(super) fn value_of<T: FromStr>(claim: &Claim, name: &str) -> Option<T> {
@@ -292,7 +295,7 @@ impl<'a> Judge<'a> {
     }
 
     /// How an election ends that a node starts now. None if it has no timer that starts one.
-    fn election_of(&mut self, node: NodeId) -> Option<Election> {
+    pub(super) fn election_of(&mut self, node: NodeId) -> Option<Election> {
         // The return from a branch takes a replay, which is most of what this test costs.
         if self.view.nodes[node.index()].timers.is_empty() {
             return None;
@@ -363,7 +366,13 @@ impl<'a> Judge<'a> {
                 };
                 let restarted: NodeSet = votes.with(node).iter().filter(restarts).collect();
                 let names_restarts = votes.is_empty() || restarted == self.nodes("restarted");
+                let used_terms = self.terms_in_logs();
+                let reuses_term = events
+                    .iter()
+                    .filter(|event| event.kind == "elected")
+                    .any(|event| text_of(event, "term").parse().is_ok_and(|term| used_terms.contains(&term)));
                 happened
+                    && !reuses_term
                     && names_restarts
                     && leader.is_leader()
                     && epoch_text(leader) == self.text("epoch")
@@ -379,12 +388,25 @@ impl<'a> Judge<'a> {
             | "starts-no-election" => {
                 let node: NodeId = self.get("node");
                 let outcome = self.election_of(node);
+                let is_skip = |claim: &Claim| claim.kind == "term-skipped" && value_of(claim, "node") == Some(node);
+                let skips_term = self.answer.claims.iter().any(is_skip);
                 match (claim.kind, outcome) {
                     ("would-lose" | "starts-no-election", None) => true,
-                    ("would-win", Some((wins, ..))) => {
-                        wins && claim.text.starts_with("If no message were lost") == self.has_lossy_links()
+                    ("would-win", Some((wins, _, after))) => {
+                        let term = after.nodes[node.index()].node.epoch.as_ref().map(|epoch| epoch.number);
+                        let is_used = term.is_some_and(|term| self.terms_in_logs().contains(&term));
+                        wins && is_used == skips_term
+                            && claim.text.starts_with("If no message were lost") == self.has_lossy_links()
                     }
                     ("would-lose", Some((wins, ..))) => !wins,
+                    // In the later term, a node can vote that has voted for another one in this.
+                    ("would-support", Some((wins, events, _))) if skips_term => {
+                        let refuses_log = |id: NodeId| {
+                            let mut own = events.iter().filter(|event| event.line.who == Some(id.into()));
+                            own.any(|event| event.kind == "vote-refused" && text_of(event, "why").contains("log"))
+                        };
+                        wins && self.nodes("votes").iter().all(|id| self.view.nodes[id.index()].up && !refuses_log(id))
+                    }
                     ("would-support", Some((wins, events, _))) => {
                         let supports = |id: NodeId| {
                             let mut own = events.iter().filter(|event| event.line.who == Some(id.into()));

@@ -292,6 +292,10 @@ fn every_kind_of_claim_is_reached_and_every_claim_is_true() {
     check::<Member<Eventual>>(&["protocol=eventual num_nodes=3"], OTHER_UNSAFE_STEPS, claims / 4, out);
     check::<SingleServer>(&["protocol=single_server"], OTHER_UNSAFE_STEPS, claims / 4, out);
     check_end::<Raft>("a given state", play(&scenario(directed::IMPOSSIBLE_START)).into_cluster(), out);
+    for bug in ["length_only", "last_term_only", "skip_up_to_date"] {
+        let text = format!("script = 'set bug {bug}'\n{}", directed::VOTES_NOT_GIVEN);
+        check_end::<Raft>(bug, play(&scenario(&text)).into_cluster(), out);
+    }
 
     let Results { counts, faults } = results;
     let mut missing = declared_kinds();

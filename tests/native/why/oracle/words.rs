@@ -26,7 +26,8 @@ impl Judge<'_> {
         let says = |word: &str| text.split(|c: char| !c.is_alphanumeric()).any(|own| own == word);
         let is_quote = ["event", "rule", "violation", "guarantee", "answer-broke-guarantee"].contains(&claim.kind);
         // These say "can" of a link, of a protocol in general, or of what the logs allow.
-        let needs_no_schedule = ["cannot-hear", "cannot-send", "mechanism", "can-lead", "possible-votes"];
+        let needs_no_schedule =
+            ["cannot-hear", "cannot-send", "mechanism", "can-lead", "possible-votes", "electable-holders"];
         let has_proof = !claim.schedule.is_empty() || needs_no_schedule.contains(&claim.kind);
         let without_counts = COUNTS.iter().fold(claim.text.clone(), |text, count| text.replace(count, ""));
         let has_epochs = ["raft", "multi_paxos", "viewstamped"].contains(&protocol);

@@ -78,6 +78,34 @@ const VOTE_REASONS = {
   later: ': Das Log von {candidate} endet in einer späteren Amtszeit als sein eigenes',
 };
 
+/**
+ * Why the voters accept the log of a future's winner.
+ *
+ * @param {Values} values
+ */
+function winnersLog(values) {
+  /** @type {(name: string, one: string, several: string) => string[]} */
+  const compare = (name, one, several) => {
+    if (count(values[name]) === 0) return [];
+    return [count(values[name]) > 1 ? `die Logs von {${name}} ${several}` : `das Log von {${name}} ${one}`];
+  };
+  const ahead = [
+    ...compare('later', 'endet in einer späteren', 'enden in einer späteren'),
+    ...compare('longer', 'endet in derselben und ist länger', 'enden in derselben und sind länger'),
+  ];
+  const behind = [
+    ...compare('earlier', 'endet in einer früheren', 'enden in einer früheren'),
+    ...compare('same', 'endet in derselben und ist nicht länger', 'enden in derselben und sind nicht länger'),
+    ...compare('empty', 'ist leer', 'sind leer'),
+  ];
+  const isEmpty = Number(values.last_term) === 0;
+  const start = 'Bei der Wahl für Amtszeit {epoch} gilt das Log von {node}';
+  const own = isEmpty ? 'Es ist leer' : 'Es endet in Amtszeit {last_term}';
+  if (ahead.length === 0) return `${start} als aktuell: ${own}, und ${behind.join(', und ')}.`;
+  const contrast = isEmpty ? compare('later', 'nicht', 'nicht') : ahead;
+  return `${start} nur wegen eines Fehlers als aktuell: ${own}, aber ${contrast.join(', und ')}.`;
+}
+
 /** Only a future with an election has the value `restarted`. */
 const restartedNodes = (/** @type {Values} */ { restarted }) => /** @type {string[]} */ (restarted ?? []);
 
@@ -307,6 +335,8 @@ export const claims = {
     return `{node} würde eine Wahl${slow ? '' : ' jetzt'} gewinnen, wenn ${withoutLoss}kein Timer vorher abliefe.`;
   },
   'would-lose': '{node} würde eine Wahl jetzt nicht gewinnen.',
+  'term-skipped':
+    'Dabei kandidiert {node} für Amtszeit {term}, denn die Logs zeigen, dass Amtszeit {used} schon einen Leader hatte.',
   'would-support': ({ votes }) =>
     count(votes) === 0
       ? '{node} braucht keinen anderen Server.'
@@ -390,6 +420,15 @@ export const claims = {
       return `Er kann noch verworfen werden${condition}: {node} kann ${afterRestart(values)}ohne ihn weitermachen.`;
     const winner = `kann ${afterRestart(values)}ohne ihn mit ${count(votes) > 1 ? 'den Stimmen' : 'der Stimme'} von {votes} gewinnen${onceVotersRestart(values)}`;
     return `Er kann noch überschrieben werden${condition}: {node} ${count(votes) > 0 ? winner : 'ist Leader und hat ihn nicht'}.`;
+  },
+  'winners-log': winnersLog,
+  'electable-holders': ({ nodes, winners, tried }) => {
+    const [one, several] = tried ? ['würde', 'würden'] : ['kann', 'können'];
+    if (count(winners) === 0) return `Zurzeit ${one} kein Server eine Wahl gewinnen, ob mit oder ohne diesen Eintrag.`;
+    if (count(nodes) === 0)
+      return `Kein Server, der jetzt eine Wahl gewinnen ${one}, hat Eintrag {slot} von {holder}. Das allein beweist nicht, dass er verloren ist, denn wer gewinnen kann, kann sich ändern.`;
+    const hasAndCan = count(nodes) > 1 ? `haben ihn und ${several}` : `hat ihn und ${one}`;
+    return `Der Eintrag kann auch erhalten bleiben: {nodes} ${hasAndCan} jetzt eine Wahl gewinnen.`;
   },
   'can-be-committed': ({ votes, ...values }) =>
     `{node} kann ihn ${afterRestart(values)}noch bestätigen${count(votes) > 0 ? ', wenn {votes} ihn zum Leader ' + (count(votes) > 1 ? 'wählen' : 'wählt') : ''}${onceVotersRestart(values)}.`,

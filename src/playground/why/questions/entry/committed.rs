@@ -1,7 +1,8 @@
 //! A slot that is committed: whether its entry stays, and what the node in question has there and knows of it.
 
 use super::{
-    account_for_discarded_entry, account_for_recently_discarded_entry, commit, find_possible_future, note_missing_entry,
+    account_for_discarded_entry, account_for_recently_discarded_entry, commit, find_possible_future, find_winners_log,
+    note_missing_entry,
 };
 use crate::playground::view::NodeCard;
 use crate::playground::why::futures::EntryFate;
@@ -31,6 +32,7 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Di
     let loss = find_lost_entry(run, asked, slot);
     let safety = if loss.is_none() { assess_safety(run, slot) } else { None };
     facts.add(loss.clone().or(safety.clone()));
+    facts.add(find_winners_log(safety.as_ref()));
     faults::note_broken_assumptions(run, &mut facts);
 
     let is_forgotten = asked.is_none() && run.source.knows_committed(slot).is_none() && slot <= run.view.committed;

@@ -13,9 +13,10 @@ use crate::playground::why::futures::{EntryFate, Search};
 use crate::playground::why::interim_leader;
 use crate::playground::why::mechanisms::{faults, progress};
 use crate::playground::why::subjects::overwrite;
+use crate::playground::why::used_terms::UsedTerms;
 use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run};
 use crate::protocol::view::Slot;
-use crate::types::NodeId;
+use crate::types::{NodeId, NodeSet};
 
 /// `asked` is the node whose log the question names, if any. The view must show this slot.
 pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Diagnosis {
@@ -39,14 +40,32 @@ fn account_for_recently_discarded_entry(run: &Run<'_>, asked: Option<&NodeCard>,
     run.record.is_still_current(discarded_in).then_some(account)
 }
 
-/// Looks for a schedule in which the entry of `holder` meets this fate.
+/// Looks for a schedule in which the entry of `holder` meets this fate. It prefers one in which the nodes that are down
+/// stay down, because a question about a crash usually means that.
 fn find_possible_future(run: &Run<'_>, holder: NodeId, entry: &Slot, fate: EntryFate) -> Option<Finding> {
-    let search = Search { run: run.source, view: run.view, holder, entry };
-    let future = match fate {
-        EntryFate::Overwritten => search.find(fate).or_else(|| interim_leader::find_overwrite(&search)),
-        EntryFate::Committed => search.find(fate),
-    }?;
+    let used_terms = &UsedTerms::of(run.source);
+    let find_without = |staying_down: NodeSet| {
+        let search = Search { run: run.source, view: run.view, holder, entry, staying_down, used_terms };
+        match fate {
+            EntryFate::Overwritten => search.find(fate).or_else(|| interim_leader::find_overwrite(&search)),
+            EntryFate::Committed => search.find(fate),
+        }
+    };
+    let down = run.nodes_where(&|card| !card.up);
+    // Only a running node can replace its entry.
+    let dispensable = if fate == EntryFate::Overwritten { down.without(holder) } else { down };
+    let future = dispensable.nonempty().and_then(find_without).or_else(|| find_without(NodeSet::EMPTY))?;
     Some(Finding::Possible { fate, holder, slot: entry.index, future: Box::new(future) })
+}
+
+/// How the log of the Raft node that wins in `overwrite` compares with those of its voters. `None` if that is no
+/// possible future, or needs no other node's vote.
+fn find_winners_log(overwrite: Option<&Finding>) -> Option<Finding> {
+    let Some(Finding::Possible { future, .. }) = overwrite else { return None };
+    let end = *future.logs.get(future.node.index())?;
+    let voters = future.votes.without(future.node).nonempty()?;
+    let voters = voters.iter().map(|id| (id, future.logs[id.index()])).collect();
+    Some(Finding::WinnersLog { node: future.node, epoch: future.epoch.clone(), end, voters })
 }
 
 fn note_missing_entry(run: &Run<'_>, facts: &mut Facts, node: NodeId, slot: u64) {

@@ -2,7 +2,8 @@
 //! waiting for, and who can still commit it.
 
 use super::{
-    account_for_discarded_entry, account_for_recently_discarded_entry, find_possible_future, note_missing_entry,
+    account_for_discarded_entry, account_for_recently_discarded_entry, find_possible_future, find_winners_log,
+    note_missing_entry,
 };
 use crate::playground::view::lookup::holders_of;
 use crate::playground::view::{MessageCard, NodeCard};
@@ -10,8 +11,11 @@ use crate::playground::why::futures::EntryFate;
 use crate::playground::why::mechanisms::{
     cite, election, faults, other_protocols, progress, reach, replicas, timeouts,
 };
+use crate::playground::why::questions::elections;
 use crate::playground::why::subjects::overwrite;
-use crate::playground::why::{Account, Diagnosis, EntryName, Facts, Finding, Proposal, Run, Situation, Tenure};
+use crate::playground::why::{
+    Account, Diagnosis, EntryName, Facts, Finding, Proposal, Run, Situation, Tenure, first_fact,
+};
 use crate::protocol::view::Slot;
 use crate::protocol::{Mechanism, Point, Topic, UncommittedEntry};
 use crate::types::{NodeId, NodeSet};
@@ -46,6 +50,10 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Di
     progress::note_uncommitted(run, &mut facts, viewpoint, slot);
 
     // These come after the reason for the wait, which must be among the first sentences.
+    facts.add(find_winners_log(safety.as_ref()));
+    if run.elects_by_votes() && matches!(safety, Some(Finding::Possible { .. })) {
+        facts.add(describe_electable_holders(run, holder, entry));
+    }
     facts.add(find_possible_future(run, holder, entry, EntryFate::Committed));
     note_other_entries(run, &mut facts, holder, entry);
     faults::note_broken_assumptions(run, &mut facts);
@@ -146,6 +154,13 @@ pub(crate) fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) ->
         .or(Some(Finding::NoOverwriteFound { node, slot: entry.index }))
 }
 
+/// Which of the Raft nodes that can win an election now have the entry of `holder`.
+fn describe_electable_holders(run: &Run<'_>, holder: NodeId, entry: &Slot) -> Finding {
+    let (winners, is_tried) = elections::possible_winners(run);
+    let nodes = winners.and(holders_of(run.view, entry));
+    Finding::ElectableHolders { holder, slot: entry.index, nodes, winners, is_tried }
+}
+
 /// The account of what the entry of a Raft node waits for. `safety` says whether it can be overwritten. Only if the
 /// entry is stuck does its subject make experiments look for a fault.
 fn account_for_pending_entry(
@@ -165,10 +180,20 @@ fn account_for_pending_entry(
     };
     let headline = Finding::NotCommitted { node, entry: entry.clone(), safe };
     let mut account = Account::since_step(run, appended, Situation::Ordinary("uncommitted"), headline);
+    // While a node leads, what its commit waits for matters more than the next election. But that a node votes against
+    // an entry which it has always needs explaining.
+    let holders = holders_of(run.view, entry);
+    let has_holders_vote =
+        matches!(&safety, Some(Finding::Possible { future, .. }) if !future.votes.and(holders).is_empty());
     account.opening.extend(safety);
+    if run.lacks_leader() || has_holders_vote {
+        account.add(first_fact!(facts, WinnersLog { .. }));
+    }
+    if run.lacks_leader() {
+        account.add(first_fact!(facts, ElectableHolders { .. }));
+    }
 
     // The leader that could commit it may be another node than the one in question.
-    let holders = holders_of(run.view, entry);
     let leader = run.leaders().into_iter().map(|leader| leader.id).find(|leader| holders.contains(*leader));
     replicas::explain_commit_wait(run, facts, &mut account, leader.unwrap_or(node), slot);
     if leader.is_none() {
