@@ -98,6 +98,8 @@ test('"Show me" plays a future on a new branch, Escape stops it, and a button le
   });
   await button(reason, 'Show me').press('Enter');
   await expect(panel.locator('.future')).toContainText('“n2 overwrites entry 1”, step 0 of');
+  await expect(page.locator('.sentence')).toHaveText('Watch n1’s entry 1 from term 1.');
+  await expect(page.locator('.stage .pointer-frame')).toBeVisible();
   await expect(button(reason, 'Stop')).toBeFocused();
   await expectAccessible(page, { include: '.explanation' });
   await page.keyboard.press('Escape');
@@ -107,7 +109,9 @@ test('"Show me" plays a future on a new branch, Escape stops it, and a button le
   await page.keyboard.press('Enter');
   await expect(panel.locator('.future')).toContainText(/step (\d+) of \1\./);
   expect((await readView(page, 'nodes'))[0].node.slots[0].epoch.number).toBe(2);
+  await expect(page.locator('.sentence')).toContainText('is replaced by n2’s');
   await button(panel, 'Back to my branch').click();
+  await expect(page.locator('.stage .pointer-frame')).toHaveCount(0);
   await expect(panel.locator('.future')).toHaveCount(0);
   expect([await readView(page, 'hash'), await readView(page, 'timeline')]).toMatchObject([
     hash,

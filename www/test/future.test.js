@@ -89,6 +89,29 @@ for (const [name, prepare, travel, wait] of [
   });
 }
 
+for (const [question, kind, ending] of [
+  ['entry n3 2', 'can-be-overwritten', 'Now n3’s entry 2 from term 2 is replaced by n1’s, from term 3.'],
+  ['entry n3 4', 'can-be-overwritten', 'Now n3’s entry 4 from term 2 is discarded, because n1 does not have it.'],
+  ['entry n3 2', 'can-be-committed', 'Now n3’s entry 2 from term 2 is committed.'],
+]) {
+  test(`a future ends with the step that decides its entry, and says so: ${ending}`, async () => {
+    const session = new Session(wasm, {});
+    await session.open('[given]\nn1.log = "1 3"\nn2.log = "1"\nn3.log = "1 2 2 2"');
+    const { claims, origin } = explain(session, question);
+    const claim = claims.find((each) => each.kind === kind);
+    const future = new Future(new App(session, new SessionPlayer(session)), origin, claim);
+    const isUndecided = () => {
+      const entry = session.view.nodes[2].node.slots[claim.values.slot - 1];
+      return entry?.epoch.number === 2 && !entry.committed;
+    };
+
+    await future.play();
+    assert.deepEqual([isUndecided(), future.ending], [false, ending]);
+    await session.seekStep(session.view.steps - 1);
+    assert.deepEqual([isUndecided(), future.ending], [true, undefined]);
+  });
+}
+
 /** n1 leads, until it and n2 crash at 500 ms. */
 async function lostMajority() {
   const session = new Session(wasm, { seed: 1, num_nodes: 3 });

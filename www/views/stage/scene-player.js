@@ -215,6 +215,21 @@ export class ScenePlayer {
     this.#showTable();
   }
 
+  /**
+   * Keeps the picture where it is.
+   *
+   * @param {Frame[]} frames of the same steps
+   */
+  replaceFrames(frames) {
+    if (!this.frame) return;
+    // No other step comes on screen, so `onFrame` must not be called.
+    this.#shown = frames[this.#index];
+    this.#frames = frames;
+    this.#stage.show(frames, this.#epochWord, { carried: this.#carried, part: this.#part });
+    this.draw();
+    this.#showTable();
+  }
+
   /** Describes the scene in a table for screen readers. The code and the texts for that load on first use. */
   #showTable() {
     import('./scene-table.js').then(withTexts).then(

@@ -20,6 +20,15 @@ import { hidesVerdicts } from '../stage/verdicts.js';
  */
 
 /**
+ * Keeps one thing in view across scenes, in place of what they point at.
+ *
+ * @typedef {object} Spotlight
+ * @property {import('../stage/frame.js').Pointer} pointer
+ * @property {number} end the last step that has the pointer
+ * @property {Record<number, string>} captions that replace those of the scenes, by step, in the user's language
+ */
+
+/**
  * The caption before a scene's cue. The previous one stays if it is about an event, but a state may have ended.
  *
  * @param {ShownScene} scene
@@ -42,6 +51,10 @@ export class SceneDisplay {
   #number = 0;
   /** @type {string[]} */
   #keptAnswers = [];
+  /** @type {Spotlight | undefined} */
+  #spotlight;
+  /** Those of the scene, without the spotlight. @type {Frame[]} */
+  #frames = [];
   motion;
   /** @type {ShownScene | undefined} */
   scene;
@@ -97,8 +110,24 @@ export class SceneDisplay {
     // The caption waits until the animation reaches the frame that it is about.
     const cue = isFinished ? undefined : this.#cue;
     this.isBeforeCue = cue !== undefined;
-    this.motion.show(scene.frames, epoch, { isFinished, look: this.#sceneLook, continuesPicture });
+    this.#frames = scene.frames;
+    this.motion.show(this.#litFrames, epoch, { isFinished, look: this.#sceneLook, continuesPicture });
     if (cue) this.motion.cue(cue, readingTime, () => this.#reachCue());
+  }
+
+  get spotlight() {
+    return this.#spotlight;
+  }
+
+  set spotlight(spotlight) {
+    this.#spotlight = spotlight;
+    this.motion.replaceFrames(this.#litFrames);
+  }
+
+  get #litFrames() {
+    if (!this.#spotlight) return this.#frames;
+    const { pointer, end } = this.#spotlight;
+    return this.#frames.map((frame) => (frame.step <= end ? { ...frame, pointers: [pointer] } : frame));
   }
 
   /** @param {string | undefined} notice appears over the picture, even before the first scene */
@@ -137,6 +166,8 @@ export class SceneDisplay {
 
   /** @returns {Words | undefined} */
   get words() {
+    const sentence = this.#spotlight?.captions[this.motion.frame?.step ?? -1];
+    if (sentence) return { sentence };
     return this.isBeforeCue ? this.#wordsBeforeCue : this.scene;
   }
 

@@ -390,6 +390,15 @@ export class StoryPlayer {
     this.#display.look = look;
   }
 
+  get spotlight() {
+    return this.#display.spotlight;
+  }
+
+  set spotlight(spotlight) {
+    this.#display.spotlight = spotlight;
+    this.#render();
+  }
+
   /** A figure that the user can't change ends with its story, unless a script has changed the cluster. */
   get hasNothingToPlay() {
     return !this.isInteractive && this.scenes.isOver && this.#source.live?.isScripted !== false;

@@ -12,6 +12,7 @@ import { citation } from './citation.js';
 import { Inquiry } from './inquiry.js';
 import { entryOf, entryQuestion } from './questions.js';
 import { whyTexts } from './texts/why.js';
+import { isAboutEntry } from './watched-entry.js';
 
 /** @import { App } from '../../core/session/app.js' */
 /** @import { AnswerClaim, View } from '../../core/model/types.js' */
@@ -43,8 +44,9 @@ const sentenceTemplate = (text) => withCode(text.replace(/(\d) (m?s)\b/g, '$1\u0
  *
  * @param {Future} future
  * @param {HTMLElement} button which stops it by itself
+ * @param {() => void} onShown when its first picture is there
  */
-async function playUntilInput(future, button) {
+async function playUntilInput(future, button, onShown) {
   const listening = new AbortController();
   const stop = (/** @type {Event} */ event) => {
     const { key } = /** @type {Partial<KeyboardEvent>} */ (event);
@@ -58,7 +60,8 @@ async function playUntilInput(future, button) {
   for (const type of ['click', 'contextmenu', 'keydown']) button.ownerDocument.addEventListener(type, stop, options);
   // An embedded figure keeps its right clicks from the document.
   button.getRootNode().addEventListener('contextmenu', stop, options);
-  await future.play(prefersStillness() ? undefined : (pause) => new Promise((done) => setTimeout(done, pause)));
+  const wait = (/** @type {number} */ pause) => new Promise((done) => setTimeout(done, pause));
+  await future.play(prefersStillness() ? undefined : wait, onShown);
   listening.abort();
 }
 
@@ -151,12 +154,18 @@ export class Causes {
     if (playElsewhere) return playElsewhere({ question, future: { answer, claim } });
     const future = this.#inquiry.openFuture(claim, answer.origin);
     if (future.isPlaying) return future.stop();
-    // On a phone the picture, in which it all happens, is above the screen by now.
-    button.closest('.lab')?.querySelector('.cluster')?.scrollIntoView({ block: 'nearest' });
-    await playUntilInput(future, button);
-    // Only the columns draw the logs.
-    const isAtEnd = future === this.#inquiry.shownFuture && future.position === future.length;
-    if (isAtEnd && claim.kind === 'can-be-overwritten') this.#app.show('picture', { name: 'columns' });
+    // Only the columns draw the logs. An element's Lab has none, and neither does a comparison.
+    const hasColumns = this.#options.stage !== undefined && this.#app.compared.length === 0;
+    if (isAboutEntry(claim) && hasColumns) this.#app.show('picture', { name: 'columns' });
+    await playUntilInput(future, button, () => this.#scrollToPicture());
+  }
+
+  /** On a phone, the picture and its caption are above the screen while the reader is at the answer. */
+  #scrollToPicture() {
+    const host = this.#host;
+    host.closest('.lab')?.querySelector('.cluster')?.scrollIntoView({ block: 'nearest' });
+    const caption = this.#options.stage?.isVisible ? host.ownerDocument.querySelector('.sentence') : undefined;
+    caption?.scrollIntoView({ block: 'nearest' });
   }
 
   // ------------------------------------------------------------------------------------------------ templates
@@ -240,6 +249,7 @@ export class Causes {
     };
     return html`<p class="future">
       ${this.#words.branch(future.name, future.position, future.length)}
+      ${this.#options.stage?.isVisible ? nothing : future.ending}
       <button type="button" @click=${leave}>${this.#words.leaveBranch}</button>
     </p>`;
   }

@@ -10,9 +10,10 @@ import { displayName } from '../../core/model/selectors.js';
 import { runToGoal } from '../../core/session/long-run.js';
 import { CANCELLED, DONE, fromErrorText, isAccepted, refused } from '../../core/session/result.js';
 import { BUSY, Session } from '../../core/session/session.js';
-import { ENGLISH } from '../../core/texts/languages.js';
+import { ENGLISH, withTexts } from '../../core/texts/languages.js';
 import { pauseStageAt } from '../story/pause-at.js';
 import { labelOfStep, wordStepsAndTimes } from './page-words.js';
+import { WatchedEntry, isAboutEntry } from './watched-entry.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
 /** @typedef {import('../../core/session/result.js').Result} Result */
@@ -92,12 +93,15 @@ export class Future {
   #app;
   #stage;
   origin;
+  #claim;
   #schedule;
   #experiment;
   /** After how many steps it leaves the run of the question. */
   start;
   /** The steps at which the playing halts for a moment. Known once the branch is there. @type {number[]} */
   #moments = [];
+  /** The entry that it is about, if any. Known once the branch is there. @type {WatchedEntry | undefined} */
+  #entry;
   /** Counts the calls of `play`: only the last one goes on. */
   #playCount = 0;
   isPlaying = false;
@@ -114,6 +118,7 @@ export class Future {
     this.#app = app;
     this.#stage = stage;
     this.origin = origin;
+    this.#claim = claim;
     this.#schedule = claim.schedule;
     this.#experiment = claim.experiment;
     this.start = claim.experiment?.shared_steps ?? origin.steps;
@@ -129,12 +134,19 @@ export class Future {
     return Math.min(this.length, Math.max(0, this.#app.session.view.steps - this.start));
   }
 
+  /** What has become of its entry, once that is on screen. */
+  get ending() {
+    const isAtEnd = this.position === this.length;
+    return isAtEnd ? this.#entry?.captions(ENGLISH, this.#app.session.vocabulary.protocol).last : undefined;
+  }
+
   /**
    * Plays from where it leaves the run, and ends paused. It stops as soon as anything else moves the session.
    *
    * @param {(milliseconds: number) => Promise<unknown>} [wait] without it, only the end is shown
+   * @param {() => void} [onShown] when its first picture is there
    */
-  async play(wait) {
+  async play(wait, onShown) {
     this.#playCount += 1;
     const playId = this.#playCount;
     const isCurrent = () => playId === this.#playCount;
@@ -144,6 +156,7 @@ export class Future {
     if (hasBranch && isCurrent()) {
       const firstShown = wait ? this.start : this.start + this.length;
       const hasArrived = await this.#goTo(this.branch, firstShown);
+      if (hasArrived) onShown?.();
       if (hasArrived && wait) await this.#playSteps(wait, isCurrent);
     }
     if (isCurrent()) this.stop();
@@ -211,14 +224,49 @@ export class Future {
       (error) => refused(errorMessage(error)),
     );
     const isAdded = this.#app.finish('inspector', result) && isSameRun();
-    if (isAdded) this.branch = session.branches().at(-1)?.id;
-    return isAdded;
+    if (!isAdded) return false;
+    this.branch = session.branches().at(-1)?.id;
+    this.#pointAtEntry();
+    return true;
+  }
+
+  /** Lets the stage point at the entry whenever this branch is visible, even after the playing has stopped. */
+  #pointAtEntry() {
+    const { session } = this.#app;
+    const stage = this.#stage;
+    if (!stage || !this.#entry) return;
+    const { first, last } = this.#entry.captions(stage.language, session.vocabulary.protocol);
+    const end = this.start + this.length;
+    const spotlight = { pointer: this.#entry.pointer, captions: { [this.start]: first, [end]: last }, end };
+
+    const { runId } = session;
+    const { branch } = this;
+    const unsubscribe = this.#app.subscribe(() => {
+      const isSameRun = session.runId === runId;
+      const isVisible = isSameRun && session.view.timeline.branch === branch;
+      const isSet = stage.spotlight === spotlight;
+      if (isVisible !== isSet) stage.spotlight = isVisible ? spotlight : undefined;
+      if (!isSameRun) unsubscribe();
+    });
+  }
+
+  /** A copy of the run at the moment of the question. */
+  async #openOrigin() {
+    const copy = this.#app.session.wasm.Playground.open_text(this.origin.script, () => {});
+    await runToGoal(copy);
+    return copy;
   }
 
   /** The run with this future, as a scenario. */
   async #write() {
-    const copy = this.#app.session.wasm.Playground.open_text(this.origin.script, () => {});
-    await runToGoal(copy);
+    if (isAboutEntry(this.#claim)) {
+      // The Lab is in English, but the captions of its stage may need a translation.
+      const trial = await this.#openOrigin().then(withTexts);
+      this.#entry = new WatchedEntry(this.#claim, trial);
+      trial.free();
+      this.#schedule = this.#claim.schedule.slice(0, this.#entry.stepCount);
+    }
+    const copy = await this.#openOrigin();
     for (const step of this.#schedule) copy.apply(step);
     this.#moments = [this.start + this.#schedule.length];
     // The lines that a story has not played yet tell another future, and would fail in this one.

@@ -105,4 +105,10 @@ export const texts = {
   stop: 'Anhalten',
   branch: (name, step, steps) => `Neuer Zweig „${name}“${steps > 0 ? `, Schritt ${step} von ${steps}` : ''}.`,
   leaveBranch: 'Zurück zu meinem Zweig',
+  withTerm: (entry, term) => (term ? `${entry} aus Amtszeit ${term}` : entry),
+  watch: (entry) => `Achte auf ${entry}.`,
+  nowCommitted: (entry) => `Jetzt ist ${entry} bestätigt.`,
+  nowReplaced: (entry, leader, term) =>
+    `Jetzt ist ${entry} durch den von ${leader}${term ? ` aus Amtszeit ${term}` : ''} ersetzt.`,
+  nowDiscarded: (entry, leader) => `Jetzt ist ${entry} verworfen${leader ? `, weil ${leader} ihn nicht hat` : ''}.`,
 };

@@ -63,4 +63,12 @@ export const texts = {
   /** @type {(name: string, step: number, steps: number) => string} */
   branch: (name, step, steps) => `New branch “${name}”${steps > 0 ? `, step ${step} of ${steps}` : ''}.`,
   leaveBranch: 'Back to my branch',
+  /** @type {(entry: string, term?: string) => string} */
+  withTerm: (entry, term) => (term ? `${entry} from term ${term}` : entry),
+  watch: (/** @type {string} */ entry) => `Watch ${entry}.`,
+  nowCommitted: (/** @type {string} */ entry) => `Now ${entry} is committed.`,
+  /** @type {(entry: string, leader: string, term?: string) => string} */
+  nowReplaced: (entry, leader, term) => `Now ${entry} is replaced by ${leader}’s${term ? `, from term ${term}` : ''}.`,
+  /** @type {(entry: string, leader?: string) => string} */
+  nowDiscarded: (entry, leader) => `Now ${entry} is discarded${leader ? `, because ${leader} does not have it` : ''}.`,
 };
