@@ -347,6 +347,9 @@ pub static BUG_RECIPES: &[BugRecipe] = &[
         &[THREE],
         explore(RecipeBounds { may: &["tell n1 add n2"], after: WIPED, ..timely(1, 3, 0) }),
     ),
+    // Shrinking does not move a fault earlier, so without a limit, its story can begin with a hundred good requests.
+    raft("commit_stops_at_old_term", "liveness", &[THREE, ONE_CLIENT, ("requests_per_client", "3")], swarm(1_000)),
+    raft("filter_on_arrival", "exactly-once", &[THREE], explore(RecipeBounds { retries: 1, ..timely(1, 3, 1) })),
     paxos(
         "apply_rejected_put",
         "same-outcomes",

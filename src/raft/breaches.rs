@@ -142,6 +142,18 @@ impl Raft {
         }
     }
 
+    /// Call it when a leader has appended a request at `index`. A correct leader appends a retry too, but this one has
+    /// just made its only check for duplicates.
+    pub(super) fn report_unfiltered_retry(&self, config: &Config, request: &Request, index: LogIndex, out: Out<'_>) {
+        if !config.filters_on_arrival() || !out.keeps_rules() || request.origin.is_none() {
+            return;
+        }
+        let unapplied = (self.applied.next().0..index.0).filter_map(|earlier| self.log.get(LogIndex(earlier)));
+        if unapplied.filter_map(Entry::request).any(|earlier| earlier.origin == request.origin) {
+            out.breach(Breach::new("bug-filter-misses-retry").at(index.0));
+        }
+    }
+
     /// Call it when a leader goes ahead with a read.
     pub(super) fn report_early_read(&self, config: &Config, out: Out<'_>) {
         if config.has_bug(RaftBug::ReadIndexBeforeOwnTermCommit) && !self.has_committed_in_term() {

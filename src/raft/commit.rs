@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::Answer;
+use crate::protocol::Breach;
 use crate::raft::bugs::RaftBug;
 use crate::raft::config::RETRIES_RENEW;
 use crate::raft::fired::fired;
@@ -33,7 +33,9 @@ impl Raft {
         // The leader's own copy counts like any other: only once it is on disk.
         let match_index = |id| if id == self.id { self.flushed } else { leader.matched(id) };
         let replicated = config.majority_match_index(self.members(), self.id, match_index);
-        let commits = replicated > self.commit && self.may_commit_by_counting(config, replicated);
+        let is_committable = replicated > self.commit && self.may_commit_by_counting(config, replicated);
+        let is_stuck = is_committable && self.is_commit_loop_stuck(config);
+        let commits = is_committable && !is_stuck;
 
         // This block only reports to observers. If no new entry has a majority, the next one shows what is missing.
         if out.keeps_rules() {
@@ -41,6 +43,9 @@ impl Raft {
             let Members { voters, outgoing, .. } = *self.members();
             let stored: NodeSet = voters.or(outgoing).iter().filter(|id| match_index(*id) >= n).collect();
             fired!(out, Commit, n, self.commit, self.log.term_at(n), self.term, stored, voters, outgoing, commits);
+        }
+        if is_stuck {
+            out.breach(Breach::new("bug-stops-at-old-term").at(self.commit.next().0));
         }
         if commits {
             self.report_wrong_commit(config, replicated, match_index, out);
@@ -58,6 +63,13 @@ impl Raft {
         let Some(entry_term) = self.log.term_at(index) else { return false };
         let is_rule_off = !config.own_term_only || config.has_bug(RaftBug::CommitOldTerm);
         entry_term == self.term || is_rule_off
+    }
+
+    /// Whether the bug `commit_stops_at_old_term` keeps this leader from committing. Its loop goes upward from
+    /// `commitIndex`, and ends at the first entry that may not be committed by counting. Terms never fall along a log,
+    /// so if there is such an entry, the very first one is.
+    pub(super) fn is_commit_loop_stuck(&self, config: &Config) -> bool {
+        config.has_bug(RaftBug::CommitStopsAtOldTerm) && !self.may_commit_by_counting(config, self.commit.next())
     }
 
     /// Raises `commitIndex` to `new_commit` and applies the newly committed entries in order (Figure 2, Rules for All
@@ -96,6 +108,8 @@ impl Raft {
             Content::Command { request, session } => {
                 let applied = match session {
                     Some(timeout) => self.state_machine.apply_once(request, entry.time, *timeout),
+                    // The filter on arrival needs the result, although nothing is checked here.
+                    None if config.filters_on_arrival() => self.state_machine.execute_in_session(request, entry.time),
                     None => self.state_machine.apply(request),
                 };
                 if matches!(applied, Applied::Duplicate(_)) && config.follows(RETRIES_RENEW) {
@@ -120,12 +134,7 @@ impl Raft {
         if !self.is_leader() {
             return;
         }
-        let answer = match applied {
-            Applied::Executed(outcome) | Applied::Duplicate(outcome) => Answer::Done(outcome.clone()),
-            Applied::Expired => Answer::Expired,
-            // The client has moved on to a later request.
-            Applied::Superseded => return,
-        };
+        let Some(answer) = applied.answer() else { return };
         if let Some((client, _)) = request.origin {
             fired!(out, AnswerClient, self.applied, client.0);
         }

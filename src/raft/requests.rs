@@ -92,7 +92,7 @@ impl Raft {
     }
 
     /// Decides whether this leader takes a request now. If so, counts its size as uncommitted and returns the content
-    /// of its entry, which the caller must append. If not, the request has been held back or refused.
+    /// of its entry, which the caller must append. If not, the request has been held back or answered.
     fn admit(
         &mut self,
         config: &Config,
@@ -100,6 +100,16 @@ impl Raft {
         forwarded_by: Option<NodeId>,
         out: Out<'_>,
     ) -> Option<Content> {
+        // A correct leader appends a retry like any other request, and the state machine skips it.
+        if config.filters_on_arrival()
+            && let Some(skipped) = self.state_machine.recognize_retry(request)
+        {
+            if let Some(answer) = skipped.answer() {
+                out.reply_after(request, answer, NO_WAIT);
+            }
+            return None;
+        }
+
         let leader = self.as_leader()?;
         // The target of a transfer might never catch up with a log that keeps growing (dissertation, §3.10).
         if let Some(transfer) = leader.transfer {
@@ -109,7 +119,7 @@ impl Raft {
         }
 
         // Without a session, a request that the client retries is applied twice (dissertation, §6.3).
-        let has_session = config.sessions && request.origin.is_some() && !config.has_bug(RaftBug::NoSessions);
+        let has_session = config.sessions && request.origin.is_some() && !config.applies_duplicates_by_bug();
         let session = has_session.then_some(config.session_timeout);
         let content = Content::Command { request: request.clone(), session };
 
@@ -138,6 +148,7 @@ impl Raft {
             if let Some(request) = entry.request() {
                 out.note_with(|| Note::Proposed { index: LogIndex(index), request: request.clone() });
                 self.report_unrecognized_retry(config, request, LogIndex(index), out);
+                self.report_unfiltered_retry(config, request, LogIndex(index), out);
             }
         }
         self.replicate_to_all(config, &batch, out);

@@ -4,7 +4,10 @@
 //! remembers the client's last request and its result. A duplicate gets the same answer and changes nothing. Sessions
 //! are part of the snapshots.
 
+use std::cmp::Ordering;
+
 use crate::kv::{Outcome, Request, Store};
+use crate::protocol::Answer;
 use crate::types::{ClientId, SortedMap, Span};
 
 /// The store and the sessions of its clients.
@@ -39,6 +42,17 @@ pub enum Applied {
     Expired,
 }
 
+impl Applied {
+    /// What to tell the client. Nothing if it has moved on to a later request.
+    pub(super) fn answer(&self) -> Option<Answer> {
+        match self {
+            Applied::Executed(outcome) | Applied::Duplicate(outcome) => Some(Answer::Done(outcome.clone())),
+            Applied::Expired => Some(Answer::Expired),
+            Applied::Superseded => None,
+        }
+    }
+}
+
 #[doc(hidden)]
 impl StateMachine {
     /// Executes a command without a session. A duplicate is executed again.
@@ -50,21 +64,31 @@ impl StateMachine {
     /// without a request.
     pub fn apply_once(&mut self, request: &Request, time: Span, timeout: Span) -> Applied {
         self.expire_sessions(time, timeout);
-        let Some((client, seq)) = request.origin else { return self.apply(request) };
-        // A client numbers its requests and sends one at a time, so its last number is enough to recognize a retry.
-        if let Some(session) = self.sessions.get(&client) {
-            if seq < session.seq {
-                return Applied::Superseded;
-            }
-            if seq == session.seq {
-                return match &session.reply {
-                    Some(outcome) => Applied::Duplicate(outcome.clone()),
-                    None => Applied::Expired,
-                };
-            }
+        match self.recognize_retry(request) {
+            Some(skipped) => skipped,
+            None => self.execute_in_session(request, time),
         }
+    }
+
+    /// Why a request must be skipped, according to its client's session. `None` if the request is new.
+    pub(super) fn recognize_retry(&self, request: &Request) -> Option<Applied> {
+        let (client, seq) = request.origin?;
+        let session = self.sessions.get(&client)?;
+        // A client numbers its requests and sends one at a time, so its last number is enough to recognize a retry.
+        match (seq.cmp(&session.seq), &session.reply) {
+            (Ordering::Greater, _) => None,
+            (Ordering::Less, _) => Some(Applied::Superseded),
+            (Ordering::Equal, Some(outcome)) => Some(Applied::Duplicate(outcome.clone())),
+            (Ordering::Equal, None) => Some(Applied::Expired),
+        }
+    }
+
+    /// Executes a command, and keeps its result in the session of its client, if it has a client.
+    pub(super) fn execute_in_session(&mut self, request: &Request, time: Span) -> Applied {
         let outcome = self.store.execute(request);
-        self.sessions.insert(client, Session { seq, reply: Some(outcome.clone()), at: time });
+        if let Some((client, seq)) = request.origin {
+            self.sessions.insert(client, Session { seq, reply: Some(outcome.clone()), at: time });
+        }
         Applied::Executed(outcome)
     }
 

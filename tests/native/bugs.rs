@@ -10,7 +10,7 @@ use raft_playground::scenario::{Scenario, shipped};
 use raft_playground::sim::Cluster;
 use raft_playground::types::{Span, Time};
 
-use crate::common::clusters::{apply_all, cluster, protocols, run_with_faults, scenario, script, start};
+use crate::common::clusters::{apply_all, cluster, play, protocols, run_with_faults, scenario, script, start};
 use crate::common::paxos::{Process, accept, ballot, commit, config, elect, promise, put, sent_to};
 use crate::common::settings::settings;
 
@@ -150,6 +150,16 @@ fn no_leader_is_elected_if_every_message_resets_the_election_timer() {
         timeout n3; settle; expect no leader; when leader";
     let elects = |bug| start(&script(&format!("num_nodes=3 bug={bug}"), lines)).play(&mut |_| ()).is_ok();
     assert_eq!((elects("none"), elects("timer_reset_on_any_rpc")), (true, false));
+}
+
+#[test]
+fn a_retry_that_the_filter_on_arrival_has_missed_is_not_shown_as_skipped() {
+    let lines = "timeout n1; settle; put c1 x 1 to n1; duplicate c1->n1; deliver all c1->n1";
+    for (bug, is_skipped) in [("none", true), ("filter_on_arrival", false)] {
+        let run = play(&script(&format!("num_nodes=3 bug={bug}"), lines));
+        let retries = run.cluster().retries();
+        assert_eq!(retries.iter().map(|retry| retry.is_skipped).collect::<Vec<_>>(), [is_skipped], "{bug}");
+    }
 }
 
 /// The name of the violated invariant. The violation must have at least two claims, one of them about a node.

@@ -130,6 +130,7 @@ test('the search prefers a run that harms a write', async () => {
   const expected = {
     skip_up_to_date: /^n\d leads term \d without x=1, which is committed/,
     no_sessions: /^n\d applies x=1 twice/,
+    filter_on_arrival: /^n\d applies x=1 twice/,
     accept_old_term_appends: /^n\d takes .* as committed at index/,
     one_step_swap: /without x=1/,
     late_refusal_confirms_read: /^n\d answers that x has no value, although x=1 was committed/,

@@ -65,7 +65,8 @@ test('by hand, a wrong vote is told once, and then the write that it loses', asy
 });
 
 test('a bug that has changed nothing yet gets no scene', async () => {
-  for (const bug of ['skip_up_to_date', 'always_truncate', 'ack_before_fsync', 'no_sessions', 'commit_old_term']) {
+  const bugs = ['skip_up_to_date', 'always_truncate', 'ack_before_fsync', 'no_sessions', 'commit_old_term'];
+  for (const bug of [...bugs, 'commit_stops_at_old_term', 'filter_on_arrival']) {
     const script = 'timeout n1\nsettle\nput c1 x 1 to n1\nsettle';
     const { scenes } = await tell({ text: `num_nodes = 3\nbug = "${bug}"\nscript = '''\n${script}\n'''` });
     assert.ok(!scenes.some(isCause), bug);

@@ -221,6 +221,15 @@ for (const [bug, rule] of [
   });
 }
 
+test('a commit loop that stops at an old term is not blamed on missing copies', () => {
+  for (const { report } of faultRun({ seed: 1, bug: 'commit_stops_at_old_term' }, 2500)) {
+    const { lit, outcomes, sentence } = (report && light(report, texts)) ?? {};
+    if (!outcomes?.get(lit)?.deviates) continue;
+    return assert.match(sentence, /^A majority stores entry \d+ from the current term, but n\d doesn’t commit it\./);
+  }
+  assert.fail('no rule was broken');
+});
+
 test('a step has the same rules after a journey back, and other protocols have none', () => {
   const core = new Playground({ seed: 4 });
   const rulesAfter = (...target) => (seek(core, ...target), core.view().rules);

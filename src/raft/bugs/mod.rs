@@ -26,6 +26,7 @@
 
 mod acks_by_client;
 mod counting;
+mod duplicates;
 
 pub(super) use acks_by_client::AcksByClient;
 pub(super) use counting::Votes;
@@ -431,5 +432,27 @@ injected_bugs! {
         breaks: "progress",
         right: "if reply.round < added_in_round[from] { return }",
         wrong: "// the round is not checked",
+    }
+    CommitStopsAtOldTerm = "commit_stops_at_old_term" {
+        label: "stop the commit loop at an old term",
+        sentence: "A leader scans upward from its commit index, and gives up at the first entry of an earlier term.",
+        section: "Raft §5.4.2, Figure 2",
+        seen_in: "raftos",
+        needs: &[],
+        with: &[],
+        breaks: "liveness",
+        right: "for n in commit + 1..=held { if log.term_at(n) != term { continue } commit = n }",
+        wrong: "for n in commit + 1..=held { if log.term_at(n) != term { break } commit = n }",
+    }
+    FilterOnArrival = "filter_on_arrival" {
+        label: "filter retries only on arrival",
+        sentence: "A node filters duplicates only on arrival, so it misses a retry until the first copy is applied.",
+        section: "Raft §8; dissertation §6.3",
+        seen_in: "",
+        needs: &[Need::Loss],
+        with: &[],
+        breaks: "exactly-once",
+        right: "on apply: if sessions[client].seq == seq { return the first result }",
+        wrong: "on arrival: if sessions[client].seq == seq { return the first result }",
     }
 }

@@ -168,6 +168,16 @@ fn bugs_in_the_commit_index() {
         node.receive_and_flush(2, matched(2, 1));
         node.committed()
     });
+    // The leader's own entry follows one of an old term, which is committed in the second case.
+    for (committed_before, with_bug) in [(0, 0), (1, 2)] {
+        check("commit_stops_at_old_term", 2, with_bug, |set_bug| {
+            let mut node = start_node(set_bug, 3, disk(1, None, "1"));
+            node.receive_and_flush(2, append(1, (1, 1), "", committed_before));
+            let mut node = node.elected();
+            node.receive_and_flush(2, matched(2, 2));
+            node.committed()
+        });
+    }
     check("commit_without_minimum", 1, 3, |set_bug| {
         let mut node = start_node(set_bug, 3, disk(2, None, "111"));
         node.receive_and_flush(2, append(2, (1, 1), "", 3));
@@ -256,6 +266,26 @@ fn bugs_in_reads_and_sessions() {
         node.fire(Timer::Election);
         node.submit(request(1, "put a 1"));
         answers(&node.submit(request(1, "put a 1")))[0].1.clone()
+    });
+}
+
+#[test]
+fn a_filter_on_arrival_catches_a_retry_only_after_its_first_copy_is_applied() {
+    let done = (1, Answer::Done(Ok(None)));
+    let executed_again = (1, Answer::Done(Err(KvError::KeyExists("a".into()))));
+    check("filter_on_arrival", vec![done.clone(), done.clone()], vec![done.clone(), executed_again], |set_bug| {
+        let mut node = add_bug(Node::leader(3, 1, ""), set_bug);
+        node.submit(request(1, "put a 1"));
+        node.submit(request(1, "put a 1"));
+        answers(&node.acknowledge(&[2], 2))
+    });
+    // The commit index shows whether the retry got an entry.
+    check("filter_on_arrival", (vec![done.clone()], 3), (vec![done], 2), |set_bug| {
+        let mut node = start_node(set_bug, 1, Disk::default());
+        node.fire(Timer::Election);
+        node.submit(request(1, "put a 1"));
+        let answered = answers(&node.submit(request(1, "put a 1")));
+        (answered, node.committed())
     });
 }
 

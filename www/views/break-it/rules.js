@@ -29,6 +29,7 @@ export const RULES = {
     Replication: {
       skip_prev_log_term: 'Check the term of the previous entry',
       commit_old_term: 'Count copies only of the current term',
+      commit_stops_at_old_term: 'Look past old entries to commit',
       ack_before_fsync: 'Write to disk before answering',
       accept_old_term_appends: 'Refuse a leader of an earlier term',
       always_truncate: 'Delete entries only if they conflict',
@@ -46,6 +47,7 @@ export const RULES = {
       late_refusal_confirms_read: 'Confirm no read with a late refusal',
       lease_without_drift_bound: 'Shorten a lease for clock drift',
       no_sessions: 'Apply a retried request only once',
+      filter_on_arrival: 'Filter retries when applying them',
     },
     Membership: {
       one_step_swap: 'Replace members by joint consensus',

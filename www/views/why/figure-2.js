@@ -273,7 +273,8 @@ const RULES = {
   commit: (values, { node }, texts) => {
     const { n, commit, term, own, stored, commits, oldVoters } = values;
     const { isMajority, text } = count(stored, values, texts);
-    const whyNot = isMajority && term !== own ? 'oldTerm' : 'waits';
+    const whyNotDespiteMajority = term === own ? 'stuck' : 'oldTerm';
+    const whyNot = isMajority ? whyNotDespiteMajority : 'waits';
     const why = commits ? 'done' : whyNot;
     const terms = `log[*${n}*].term {${term}} ${term === own ? '=' : '≠'} currentTerm {${own}}`;
     return {

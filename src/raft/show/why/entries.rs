@@ -63,7 +63,17 @@ fn explain_commit_rule(
     }
 
     let counts_own_term_only = state.config.own_term_only && !state.config.has_bug(RaftBug::CommitOldTerm);
-    if entry_term < term && counts_own_term_only {
+    let first_uncommitted = raft.commit.next();
+    if raft.is_commit_loop_stuck(state.config)
+        && let Some(old_term) = raft.log.term_at(first_uncommitted)
+    {
+        let claim = claim!(
+            "commit-loop-stuck"(node, slot = first_uncommitted, entry_term = old_term),
+            "Because of an injected bug, {node} commits nothing: its commit loop stops at entry {slot}, which is from \
+             the earlier term {entry_term}."
+        );
+        out.state(Point::EarlierTerm, "Raft §5.4.2", claim);
+    } else if entry_term < term && counts_own_term_only {
         let claim = claim!(
             "entry-of-earlier-term"(node, term, slot, entry_term, majority = has_majority),
             "{} {slot}{} is from term {entry_term}, and a leader counts copies only for entries from its own term. So \

@@ -4,7 +4,6 @@
 use super::parts::APPLIED;
 use super::{ExecutedRequest, InvariantState};
 use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
-use crate::raft::bugs::RaftBug;
 use crate::raft::{Applied, Content, Note, Raft};
 use crate::types::{ClientId, LogIndex};
 
@@ -31,7 +30,7 @@ fn for_each_executed(change: &NodeChange<'_, Raft>, each: &mut dyn FnMut(LogInde
 fn has_session(change: &NodeChange<'_, Raft>, node: &Raft, index: LogIndex) -> bool {
     match node.log.get(index).map(|entry| &entry.content) {
         Some(Content::Command { session, .. }) => {
-            session.is_some() || change.context.config().has_bug(RaftBug::NoSessions)
+            session.is_some() || change.context.config().applies_duplicates_by_bug()
         }
         // The same step has moved the entry into a snapshot, so it is unknown.
         _ => !change.context.any_config(&|config| !config.sessions),

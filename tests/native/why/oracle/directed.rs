@@ -68,6 +68,10 @@ pub(super) const SITUATIONS: &[(&str, &str)] = &[
     ),
     ("num_nodes=3", "set own_term_only false"),
     (
+        "num_nodes=3",
+        "set bug commit_stops_at_old_term; timeout n1; at 100ms put c1 k v to n1; when last n2 = 2 crash n1; at 1s",
+    ),
+    (
         "num_nodes=3 uncommitted_bytes=1",
         "latency all 10ms; timeout n2; at 100ms isolate n2; put c1 k v to n2; at 120ms put c2 j w to n2; at 145ms",
     ),

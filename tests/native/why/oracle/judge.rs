@@ -39,6 +39,7 @@ const CAUSES: &[&str] = &[
     "copies-missing",
     "held-by-minority",
     "entry-of-earlier-term",
+    "commit-loop-stuck",
     "accepts-missing",
     "slot-taken",
     "no-guarantee",

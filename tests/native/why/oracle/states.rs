@@ -279,6 +279,13 @@ impl Judge<'_> {
                     && entry_term() < Some(term(node()))
                     && majority == self.get::<bool>("majority")
             }
+            "commit-loop-stuck" => {
+                self.history.run.bug().contains("commit_stops_at_old_term")
+                    && node().is_leader()
+                    && self.number("slot") == node().node.committed + 1
+                    && entry_term() == Some(self.number("entry_term"))
+                    && entry_term() < Some(term(node()))
+            }
             "leader-not-flushed" => node().is_leader() && node().node.durable < Some(self.number("slot")),
             "later-epoch" => {
                 self.leads("leader", "led")

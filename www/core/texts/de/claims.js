@@ -459,6 +459,8 @@ export const claims = {
   'copies-missing': missingCopies,
   'entry-of-earlier-term': ({ majority }) =>
     `${majority ? 'Eine Mehrheit hat Eintrag {slot}, aber er ist' : 'Außerdem ist Eintrag {slot}'} aus Amtszeit {entry_term}, und ein Leader zählt nur Kopien aus seiner eigenen. {node} bestätigt ihn also nur zusammen mit einem Eintrag aus Amtszeit {term}.`,
+  'commit-loop-stuck':
+    'Wegen eines eingebauten Fehlers bestätigt {node} nichts: Seine Commit-Schleife bricht bei Eintrag {slot} aus der früheren Amtszeit {entry_term} ab.',
   'leader-not-flushed': '{node} hat Eintrag {slot} noch nicht auf seiner Platte und zählt sich deshalb nicht mit.',
   'accepts-missing': ({ have }) =>
     `Der Leader mit Ballot {ballot} schlägt \`{command}\` für Slot {slot} vor. Das müssen {needed} Acceptors annehmen, eine Mehrheit. Er weiß es bisher von ${['keinem', 'einem'][count(have)] ?? count(have)}.`,

@@ -182,6 +182,8 @@ const BREACHES = {
     '{who} lehnt {other} wieder wegen der Priorität ab. Nach zwei Ablehnungen müsste er nachgeben.',
   'commits-old-term': (values) =>
     `{who} bestätigt ${entry(values)} aus einer alten Amtszeit. Erst muss ein Eintrag aus Amtszeit {term} bestätigt sein.`,
+  'stops-at-old-term': (values) =>
+    `{who} bricht die Commit-Schleife ab, weil ${entry(values)} aus einer alten Amtszeit ist. Er müsste bis Amtszeit {term} weitersuchen.`,
   'commits-without-majority': (values) =>
     `{who} bestätigt ${entry(values)} mit zu wenigen Kopien. Er braucht mehr als die Hälfte.`,
   'counts-learner': (values) =>
@@ -211,6 +213,8 @@ const BREACHES = {
     '{who} zählt für eine Leseanfrage eine Ablehnung von {other}. Sie kann aus einer alten Amtszeit sein.',
   'long-lease': '{who} bittet um eine Lease für ein ganzes Wahl-Timeout. Er müsste ungenaue Uhren einrechnen.',
   'no-session': (values) => `{who} hängt ${entry(values)} als neue Anfrage an. Er müsste die Wiederholung erkennen.`,
+  'filter-misses-retry': (values) =>
+    `{who} hält ${entry(values)} für neu, da die erste Kopie noch nicht ausgeführt ist. Er müsste beim Ausführen filtern.`,
   'one-step-change': '{who} ändert mehrere Stimmberechtigte in einem Schritt. Dafür braucht es Joint Consensus.',
   'early-change': '{who} ändert die Mitglieder, bevor in Amtszeit {term} ein Eintrag bestätigt ist. Er müsste warten.',
   'trusts-old-acks': '{who} nimmt {other} wieder auf und traut noch dessen alten Antworten. Er müsste sie ignorieren.',

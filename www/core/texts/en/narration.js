@@ -179,6 +179,8 @@ const BREACHES = {
   'insists-on-priority': '{who} refuses {other} again over its priority. After two refusals it must yield.',
   'commits-old-term': (values) =>
     `{who} commits ${entry(values)} from an old term. It must first commit an entry of term {term}.`,
+  'stops-at-old-term': (values) =>
+    `{who}’s commit loop stops at ${entry(values)} from an old term. It must go on to the entries of term {term}.`,
   'commits-without-majority': (values) =>
     `{who} commits ${entry(values)} with too few copies. It needs more than half.`,
   'counts-learner': (values) => `{who} commits ${entry(values)} by counting a learner. Only voters count.`,
@@ -200,6 +202,8 @@ const BREACHES = {
   'late-refusal': '{who} counts a refusal from {other} toward a read. It may be from an old term.',
   'long-lease': '{who} asks for a lease of a whole election timeout. It must allow for clock drift.',
   'no-session': (values) => `{who} appends ${entry(values)} as a new request. It must recognize a retry.`,
+  'filter-misses-retry': (values) =>
+    `{who} treats ${entry(values)} as new, since the first copy isn’t applied yet. It must filter when it applies.`,
   'one-step-change': '{who} changes several voters in one step. That needs joint consensus.',
   'early-change': '{who} changes membership before any commit in term {term}. It must wait for one.',
   'trusts-old-acks': '{who} adds {other} again and still trusts its old replies. It must ignore them.',

@@ -142,6 +142,8 @@ export const texts = {
         `${node} bestätigt die Einträge bis ${index}, denn dieser liegt auf ${stored} Servern.`,
       oldTerm: (node, index) =>
         `Eine Mehrheit hat Eintrag ${index}, doch er ist aus einer früheren Amtszeit: ${node} muss warten.`,
+      stuck: (node, index) =>
+        `Eine Mehrheit hat Eintrag ${index} aus der aktuellen Amtszeit, doch ${node} bestätigt ihn nicht.`,
       waits: (node, index, stored) =>
         `Soweit ${node} weiß, liegt Eintrag ${index} auf ${stored} Servern. Das reicht nicht.`,
     },

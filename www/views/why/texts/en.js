@@ -144,6 +144,7 @@ export const texts = {
     commit: {
       done: (node, index, stored) => `${node} commits up to entry ${index}, which ${stored} servers store.`,
       oldTerm: (node, index) => `A majority stores entry ${index}, but it is from an earlier term: ${node} must wait.`,
+      stuck: (node, index) => `A majority stores entry ${index} from the current term, but ${node} doesn’t commit it.`,
       waits: (node, index, stored) => `${node} knows that entry ${index} is on ${stored} servers, which is not enough.`,
     },
   },
