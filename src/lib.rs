@@ -84,6 +84,7 @@ pub mod protocols;
 #[doc(hidden)]
 pub mod quorum;
 pub mod raft;
+mod reachability;
 pub mod rng;
 pub mod scenario;
 pub mod sim;

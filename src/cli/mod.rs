@@ -28,6 +28,7 @@ mod tla;
 mod trace;
 mod watch;
 mod why;
+mod why_history;
 
 use std::ffi::OsString;
 use std::process::ExitCode;

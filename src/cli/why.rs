@@ -7,11 +7,12 @@ use crate::compat::json::with_former_fields;
 use crate::playground::Playground;
 use crate::playground::timeline::Moment;
 use crate::playground::why::{Asked, Claim, Explained};
-use crate::scenario::{self, Failure, Scenario};
+use crate::scenario::{self, Failure, Scenario, log_history};
 use crate::sim::Refused;
 use clap::Args;
 
 use crate::cli::read_time;
+use crate::cli::why_history::HistoryAnswer;
 use crate::host::output::Outputs;
 use crate::host::scenario_file::read_scenario;
 use crate::host::{limits, output};
@@ -29,10 +30,12 @@ Questions:
   message n1->n3#17   why the message was sent, and what happened to it
   violation           which invariant was violated, and why
   elections           who can become leader, and who would win an election now
+  history             whether Raft can reach the given logs, and how
 
 Examples:
   raft-playground why split_vote leader --at 0ms#12
-  raft-playground why partition entry n2 1";
+  raft-playground why partition entry n2 1
+  raft-playground why figure_7 history";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -46,7 +49,7 @@ pub(crate) struct Why {
     /// Moment to explain, such as 250ms or 250ms#312 [default: the end of the run]
     #[arg(long, value_name = "MOMENT")]
     at: Option<String>,
-    /// If the entry is not safe, save a run that overwrites it as a scenario file
+    /// Save the run that overwrites an unsafe entry, or the history of the given logs, as a scenario file
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
     /// Print the explanation as a JSON object
@@ -56,6 +59,9 @@ pub(crate) struct Why {
 
 impl Why {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        if self.question.join(" ").trim() == "history" {
+            return self.explain_history();
+        }
         let question: Asked = self.question.join(" ").parse()?;
         let at: Option<Moment> = self.at.as_ref().map(|at| read_time("--at", at)).transpose()?;
         let save = Outputs::new([&self.file]).optional(&self.save)?;
@@ -96,6 +102,34 @@ impl Why {
                 output::report("nothing was saved, because this answer has no run that overwrites an entry");
             }
             (None, Some(_)) if !self.json => println!("\nTo get the run that overwrites it, add `--save FILE`."),
+            (None, _) => {}
+        }
+        Ok(ExitCode::SUCCESS)
+    }
+
+    /// Answers `history`, which needs no run.
+    fn explain_history(&self) -> Result<ExitCode, Refused> {
+        if self.at.is_some() {
+            return Err(Refused("`history` is about the given logs at the start of the run: remove `--at`".into()));
+        }
+        let save = Outputs::new([&self.file]).optional(&self.save)?;
+        let answer = HistoryAnswer::new(&read_scenario(&self.file)?.settings);
+        if self.json {
+            println!("{}", answer.to_json());
+        } else {
+            print!("{}", output::shortened(&answer.to_text()));
+        }
+
+        match (save, answer.reigns()) {
+            (Some(file), Some(reigns)) => {
+                let command = file.run_command().filter(|_| !self.json);
+                file.write(&log_history::write_story(answer.logs(), reigns).map_err(Refused)?.to_string())?;
+                if let Some(command) = command {
+                    println!("\nPlay this history with: {command}");
+                }
+            }
+            (Some(_), None) => output::report("nothing was saved, because this answer has no history"),
+            (None, Some(_)) if !self.json => println!("\nTo get this history as a scenario, add `--save FILE`."),
             (None, _) => {}
         }
         Ok(ExitCode::SUCCESS)

@@ -2,7 +2,8 @@
 
 use super::registry::card;
 use crate::playground::settings::{self, Settings};
-use crate::protocol::InitialState;
+use crate::protocol::{InitialMembers, InitialState};
+use crate::reachability::{self, Log, Verdict};
 use crate::types::{NodeId, NodeSet};
 
 type Node = (NodeId, InitialState);
@@ -37,6 +38,24 @@ fn given_nodes(settings: &Settings) -> Vec<Node> {
     nodes
 }
 
+/// The terms in the given logs, or why [`reachability`] cannot judge them.
+pub(crate) fn given_logs(settings: &Settings) -> Result<Vec<Log>, &'static str> {
+    if settings.protocol != "raft" {
+        return Err("this run uses another protocol than Raft");
+    }
+    let nodes = given_nodes(settings);
+    let all = InitialMembers { voters: nodes.iter().map(|(id, _)| *id).collect(), ..InitialMembers::default() };
+    if nodes.is_empty() {
+        Err("this run has no given logs: add a line such as `n1.log = \"1 1 2\"` below `[given]`")
+    } else if nodes.iter().any(|(_, state)| state.snapshot > 0) {
+        Err("a given snapshot hides the terms of some entries")
+    } else if nodes.iter().flat_map(|(_, state)| state.members_from(0)).any(|members| members != all) {
+        Err("a configuration is given, and the check assumes that all servers always vote")
+    } else {
+        Ok(nodes.iter().map(|(_, state)| state.slots.iter().map(|(term, _)| *term).collect()).collect())
+    }
+}
+
 fn as_warning((node, why): (NodeId, String)) -> (NodeId, String) {
     (node, format!("Raft cannot reach this state: {why}"))
 }
@@ -52,7 +71,7 @@ pub(super) fn latest_of_impossible_terms(settings: &Settings) -> Option<u64> {
     (impossible_states(settings) == [only_problem]).then(|| settings::latest_entry_term(&given_nodes(settings)))
 }
 
-/// For each rule that the given state breaks, the node to look at and one sentence.
+/// For each rule that the given state breaks, the node to look at and the reason.
 pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
     let nodes = given_nodes(settings);
     let pairs = || nodes.iter().enumerate().flat_map(|(at, later)| nodes[..at].iter().map(move |first| (first, later)));
@@ -63,13 +82,20 @@ pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
         |rule: fn(&Node, &[Node]) -> Option<String>| nodes.iter().find_map(|node| Some((node.0, rule(node, &nodes)?)));
     // Of several rules about the same entry, the first says the most.
     let found = [
-        in_pairs(log_matching).or_else(|| in_pairs(two_leaders)),
+        in_pairs(log_matching).or_else(|| in_pairs(two_leaders)).or_else(|| no_history(settings)),
         in_pairs(different_commits).or_else(|| in_nodes(no_majority)).or_else(|| in_nodes(unsafe_commit)),
         in_pairs(different_members),
         in_nodes(vote_for_outsider).or_else(|| in_nodes(vote_without_candidate)),
         settings::impossible_terms(&nodes),
     ];
     found.into_iter().flatten().map(as_warning).collect()
+}
+
+fn no_history(settings: &Settings) -> Option<(NodeId, String)> {
+    match reachability::decide(&given_logs(settings).ok()?) {
+        Verdict::Unreachable(obstacle) => Some((obstacle.node, obstacle.text)),
+        Verdict::Reachable(_) | Verdict::Undecided => None,
+    }
 }
 
 /// How many entries two logs share from their start.

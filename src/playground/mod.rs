@@ -79,7 +79,7 @@ use any_run::AnyRun;
 #[doc(hidden)]
 pub use explanations::Explanations;
 #[cfg(any(target_arch = "wasm32", feature = "cli"))]
-pub(crate) use impossible_states::inferred_terms;
+pub(crate) use impossible_states::{given_logs, inferred_terms};
 pub(crate) use impossible_states::{impossible_states, impossible_terms, keep_default_terms};
 
 /// A run of a cluster of any protocol. It can be advanced, changed and inspected, and it can travel through its past;

@@ -58,6 +58,8 @@ mod goal_line;
 mod interactive;
 mod keywords;
 mod line;
+#[cfg(any(feature = "cli", target_arch = "wasm32"))]
+pub(crate) mod log_history;
 mod parts;
 mod perform;
 mod point_line;

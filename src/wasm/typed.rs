@@ -3,8 +3,9 @@
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::playground::inferred_terms;
-use crate::scenario::{TypedLogs, input_warnings};
+use crate::playground::{given_logs, inferred_terms};
+use crate::reachability::{self, Verdict};
+use crate::scenario::{Scenario, TypedLogs, input_warnings, log_history};
 use crate::sim::TypedRequest;
 use crate::types::{self, Span, Text};
 use crate::wasm::{Playground, plain, refuse};
@@ -54,6 +55,21 @@ impl Playground {
 #[wasm_bindgen]
 pub fn read_logs(text: &str) -> Result<JsTypedLogs, JsError> {
     plain(&TypedLogs::read(text))
+}
+
+/// Writes a story that starts with empty logs, and ends with the terms of this scenario's given logs.
+///
+/// # Errors
+///
+/// If the text is no scenario, if no such history is known, or if it is too long to play.
+#[wasm_bindgen]
+pub fn history_of_logs(scenario: &str) -> Result<String, JsError> {
+    let scenario = Scenario::parse(scenario).map_err(refuse)?;
+    let logs = given_logs(&scenario.settings).map_err(refuse)?;
+    let Verdict::Reachable(reigns) = reachability::decide(&logs) else {
+        return Err(refuse("no history of these logs is known"));
+    };
+    Ok(log_history::write_story(&logs, &reigns).map_err(refuse)?.to_string())
 }
 
 /// Reads a request such as `x=1`, `x=?` or `put c2 x 1 to n3`; `undefined` if the text is none.

@@ -18,7 +18,7 @@ const LAYERS: &[&[&str]] = &[
     &["node"],
     PROTOCOLS,
     &["sim"],
-    &["check", "metrics"],
+    &["check", "metrics", "reachability"],
     &["drive"],
     &["playground::timeline"],
     &["playground::view"],

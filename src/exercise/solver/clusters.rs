@@ -3,56 +3,20 @@
 use std::collections::BTreeSet;
 
 use crate::exercise::{ExerciseEvent, ExerciseQuestion};
-
-type Log = Vec<u64>;
+use crate::reachability::rules::{receive, would_vote};
+use crate::reachability::{self, Log, Verdict};
 
 /// The log of the node with this name.
 pub(super) fn log<'a>(question: &'a ExerciseQuestion, name: &str) -> &'a Log {
     &question.nodes.iter().find(|node| node.name == name).expect("a choice names a node").log
 }
 
-/// Whether leaders can add these entries one after another. A leader adds entries of its term, which never falls.
-pub(super) fn can_grow(log: &Log) -> bool {
-    let mut term = 1;
-    log.iter().all(|entry| {
-        let is_possible = *entry >= term;
-        term = *entry;
-        is_possible
-    })
-}
-
-/// Whether there is a run after which two of five nodes have these logs. The other three have empty logs, so they vote
-/// for both.
-pub(super) fn can_coexist(one: &Log, other: &Log) -> bool {
-    let targets = [one, other];
-    // How many entries of its log each node has. A node never gets entries that it has to remove again.
-    let mut reached = BTreeSet::from([[0, 0]]);
-    let last_term = one.iter().chain(other).max().copied().unwrap_or(0);
-    for term in 1..=last_term {
-        for lengths in reached.clone() {
-            for leader in [0, 1] {
-                let mut lengths = lengths;
-                loop {
-                    reached.insert(lengths);
-                    // The other node gets a part of the leader's log.
-                    for part in 0..=lengths[leader] {
-                        let follower = 1 - leader;
-                        if part >= lengths[follower] && targets[follower].starts_with(&targets[leader][..part]) {
-                            let mut after = lengths;
-                            after[follower] = part;
-                            reached.insert(after);
-                        }
-                    }
-                    // The leader adds an entry.
-                    if targets[leader].get(lengths[leader]) != Some(&term) {
-                        break;
-                    }
-                    lengths[leader] += 1;
-                }
-            }
-        }
-    }
-    reached.contains(&[one.len(), other.len()])
+/// Whether there is a run after which some of five nodes have these logs. The others have empty logs, so they vote for
+/// every candidate.
+pub(super) fn can_exist(logs: &[&Log]) -> bool {
+    let mut cluster: Vec<Log> = logs.iter().map(|log| (*log).clone()).collect();
+    cluster.resize(5, Log::new());
+    matches!(reachability::decide(&cluster), Verdict::Reachable(_))
 }
 
 /// All sets of more than half of the nodes, as lists of places.
@@ -61,18 +25,12 @@ fn majorities(nodes: usize) -> Vec<Vec<usize>> {
     sets.filter(|set: &Vec<usize>| set.len() > nodes - set.len()).collect()
 }
 
-/// The rule for votes: the later last term wins, then the longer log.
-fn may_vote(voter: &Log, candidate: &Log) -> bool {
-    let last = |log: &Log| log.last().copied().unwrap_or(0);
-    if last(voter) == last(candidate) { voter.len() <= candidate.len() } else { last(voter) < last(candidate) }
-}
-
 pub(super) fn can_win(question: &ExerciseQuestion, name: &str) -> bool {
     let nodes = &question.nodes;
     let candidate = log(question, name);
     majorities(nodes.len())
         .iter()
-        .any(|set| set.iter().all(|place| !nodes[*place].is_down && may_vote(&nodes[*place].log, candidate)))
+        .any(|set| set.iter().all(|place| !nodes[*place].is_down && would_vote(&nodes[*place].log, candidate)))
 }
 
 /// How many entries of the first node each future leader has. Tries every leader of every later election, and every
@@ -85,7 +43,7 @@ pub(super) fn safe_entries(question: &ExerciseQuestion) -> usize {
     let mut open = vec![first.clone()];
     while let Some(logs) = open.pop() {
         for leader in &logs {
-            if !majorities.iter().any(|set| set.iter().all(|voter| may_vote(&logs[*voter], leader))) {
+            if !majorities.iter().any(|set| set.iter().all(|voter| would_vote(&logs[*voter], leader))) {
                 continue;
             }
             while !leader.starts_with(&first[0][..safe]) {
@@ -93,9 +51,7 @@ pub(super) fn safe_entries(question: &ExerciseQuestion) -> usize {
             }
             for (follower, part) in (0..logs.len()).flat_map(|node| (1..=leader.len()).map(move |part| (node, part))) {
                 let mut after = logs.clone();
-                if !after[follower].starts_with(&leader[..part]) {
-                    after[follower] = leader[..part].to_vec();
-                }
+                receive(&mut after[follower], &leader[..part]);
                 // It does not matter which node has which log.
                 after.sort_unstable();
                 if seen.insert(after.clone()) {
@@ -128,7 +84,7 @@ pub(super) fn leads_to_logs(question: &ExerciseQuestion, order: &str) -> bool {
         let event = &question.events[number.parse::<usize>().expect("the number of an event") - 1];
         let ExerciseEvent::Term { leader, followers } = event else { unreachable!("each event is a term") };
         let leader = usize::from(*leader) - 1;
-        let wins = |set: &Vec<usize>| set.iter().all(|voter| may_vote(&logs[*voter], &logs[leader]));
+        let wins = |set: &Vec<usize>| set.iter().all(|voter| would_vote(&logs[*voter], &logs[leader]));
         if !majorities(logs.len()).iter().any(wins) {
             return false;
         }

@@ -1,5 +1,6 @@
 //! Solves exercises again, from what the learner sees. It is slow and simple on purpose: it tries every majority, every
-//! future and every order, and it shares no code with Raft or with the generators.
+//! future and every order, and it shares no code with Raft or with the generators. It shares its model of logs
+//! with `reachability`.
 
 mod clusters;
 mod elections;
@@ -91,9 +92,9 @@ fn compare(question: &AnyQuestion, answer: &[&str]) -> Result<(), String> {
 /// The right choices.
 fn solve(kind: ExerciseKind, question: &ExerciseQuestion) -> Vec<&str> {
     let is_right: Box<dyn Fn(&str) -> bool + '_> = match kind {
-        ExerciseKind::LegalLog => Box::new(|name| clusters::can_grow(clusters::log(question, name))),
+        ExerciseKind::LegalLog => Box::new(|name| clusters::can_exist(&[clusters::log(question, name)])),
         ExerciseKind::Coexist => {
-            Box::new(|name| clusters::can_coexist(&question.nodes[0].log, clusters::log(question, name)))
+            Box::new(|name| clusters::can_exist(&[&question.nodes[0].log, clusters::log(question, name)]))
         }
         ExerciseKind::WhoCanWin => Box::new(|name| clusters::can_win(question, name)),
         ExerciseKind::SafeToApply => {

@@ -64,7 +64,7 @@ impl fmt::Display for Question {
 
 /// The possible questions, for an error message.
 const EXPECTED: &str = "expected leader, changes, entry 5, entry n2 5, refusal n3, client c1, request c1#4, node n3, \
-     message n1->n3#17, violation or elections";
+     message n1->n3#17, violation, elections or history";
 
 impl FromStr for Question {
     type Err = String;
@@ -77,6 +77,9 @@ impl FromStr for Question {
             ["elections"] => Question::Elections,
             ["entry" | "safe", slot] => Question::Entry { of: None, slot: parse_number(slot)? },
             ["entry" | "safe", node, slot] => Question::Entry { of: Some(node.parse()?), slot: parse_number(slot)? },
+            ["history"] => {
+                return Err("`history` is about a scenario's given logs: run `raft-playground why FILE history`".into());
+            }
             ["refusal", node] => Question::Refusal(node.parse()?),
             ["client", client] => Question::Request { client: client.parse()?, seq: None },
             ["request", request] => {

@@ -1,0 +1,46 @@
+//! The sentences that tell a history. They are translated in each language's `phrases.js`, one sentence at a time.
+
+use std::ops::Range;
+
+use crate::protocol::listed;
+use crate::reachability::Reign;
+use crate::types::NodeId;
+
+pub(super) fn failed_elections(candidate: NodeId, terms: &Range<u64>) -> String {
+    let first = terms.start;
+    let last = terms.end - 1;
+    let terms = if first == last { format!("term {first}") } else { format!("terms {first} to {last}") };
+    format!("Nobody wins {terms}, because {candidate}'s vote requests are lost.")
+}
+
+pub(crate) fn election(reign: &Reign) -> String {
+    let Reign { leader, term, refused_by, .. } = reign;
+    if refused_by.is_empty() {
+        return format!("{leader} wins term {term} with all votes.");
+    }
+    let refusers = listed(refused_by.iter());
+    let refuse = refused_by.verb("refuses: its log is", "refuse: their logs are");
+    format!("{leader} wins term {term}, although {refusers} {refuse} more up to date.")
+}
+
+pub(crate) fn replication(reign: &Reign) -> String {
+    let Reign { leader, receivers, logs, .. } = reign;
+    let last = logs[leader.index()].len();
+    let entries = match reign.appended {
+        0 => "nothing".to_string(),
+        1 => format!("entry {last}"),
+        count => format!("entries {} to {last}", last + 1 - count),
+    };
+
+    let has_whole_log = |follower: NodeId| logs[follower.index()].len() == last;
+    let names = listed(receivers.iter());
+    let get = receivers.verb("gets", "get");
+    let ending = if receivers.is_empty() {
+        "It crashes before any other log changes.".to_string()
+    } else if receivers.iter().all(has_whole_log) {
+        format!("{names} {get} its whole log before it crashes.")
+    } else {
+        format!("{names} {get} a prefix of its log before it crashes.")
+    };
+    format!("{leader} appends {entries}. {ending}")
+}
