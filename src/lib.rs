@@ -84,6 +84,8 @@ pub mod protocols;
 #[doc(hidden)]
 pub mod quorum;
 pub mod raft;
+// Only the command line reads every part of a verdict.
+#[cfg_attr(any(not(feature = "cli"), target_arch = "wasm32"), allow(dead_code))]
 mod reachability;
 pub mod rng;
 pub mod scenario;

@@ -33,8 +33,12 @@ impl HistoryAnswer {
 
     fn summary(&self) -> String {
         match &self.verdict {
-            Ok(Verdict::Reachable(reigns)) if reigns.is_empty() => "Reachable: every run starts with empty logs.".into(),
-            Ok(Verdict::Reachable(_)) => "Reachable: correct Raft can produce these terms, for example like this.".into(),
+            Ok(Verdict::Reachable(reigns)) if reigns.is_empty() => {
+                "Reachable: every run starts with empty logs.".into()
+            }
+            Ok(Verdict::Reachable(_)) => {
+                "Reachable: correct Raft can produce these terms, for example like this.".into()
+            }
             Ok(Verdict::Unreachable(obstacle)) => format!("Unreachable: {}.", obstacle.text),
             Ok(Verdict::Undecided) => "Undecided: the search found neither a history of these logs nor a proof that \
                                        there is none. Its budget is fixed."

@@ -60,7 +60,6 @@ pub(crate) enum Verdict {
     Undecided,
 }
 
-#[cfg(any(feature = "cli", target_arch = "wasm32"))]
 impl Verdict {
     /// The name that programs get.
     pub(crate) fn name(&self) -> &'static str {

@@ -1,7 +1,7 @@
 //! The reasons why Raft cannot reach given logs, in words.
 
-use super::{log_text, node_at};
 use super::surviving_terms::{SurvivingTerm, SurvivingTerms};
+use super::{log_text, node_at};
 use crate::protocol::listed;
 use crate::types::{NodeId, excerpt};
 

@@ -22,7 +22,11 @@ pub(super) fn find_refused_winner(surviving: &SurvivingTerms<'_>) -> Option<Obst
 }
 
 /// `finished` are servers that already had their final logs at the election, and refused the winner because of them.
-fn count_refusals(surviving: &SurvivingTerms<'_>, election: &SurvivingTerm<'_>, finished: &[usize]) -> Option<Obstacle> {
+fn count_refusals(
+    surviving: &SurvivingTerms<'_>,
+    election: &SurvivingTerm<'_>,
+    finished: &[usize],
+) -> Option<Obstacle> {
     let mut better_branches = surviving.branches_before(election.term);
     better_branches.retain(|branch| {
         let is_counted_already = finished.iter().any(|&server| rank(&surviving.logs[server]) == rank(branch));

@@ -22,7 +22,7 @@ extern "C" {
     pub type JsInferredTerms;
     /// What typed logs say.
     #[wasm_bindgen(
-        typescript_type = "{ lines: number[], logs: number[][], problems: { line: number, severity: 'error' | 'warning' | 'note', text: string }[], inferred?: { term: number, nodes: string[], sentence: string }, scenario?: string }"
+        typescript_type = "{ lines: number[], logs: number[][], verdict?: 'reachable' | 'unreachable' | 'undecided', problems: { line: number, severity: 'error' | 'warning' | 'note', text: string }[], inferred?: { term: number, nodes: string[], sentence: string }, scenario?: string }"
     )]
     pub type JsTypedLogs;
 }
@@ -47,7 +47,7 @@ impl Playground {
 }
 
 /// Reads a log per line, such as `n1: 1 1 2`. Returns the problems with their lines and, unless one of them is an
-/// error, the line and the terms of each node and a scenario file. Lines count from 1.
+/// error, the line and the terms of each node, whether Raft can reach them, and a scenario file. Lines count from 1.
 ///
 /// # Errors
 ///

@@ -26,6 +26,10 @@ test('typed logs start a paused run that can be asked about and shared', async (
   await expect(field).toBeFocused();
   await expectAccessible(page, { include: '.logs-dialog' });
 
+  await field.fill('1 / 2 / 3');
+  await expect(dialog).toContainText('nobody could have won term 3');
+  await expect(button(dialog, 'How could this happen?')).toBeHidden();
+
   await field.fill(LOGS);
   await expect(dialog).toContainText('n2, n3, n4 and n5 start in term 5');
   await expect(dialog.getByRole('group', { name: 'Read as 5 servers' }).getByRole('row').nth(2)).toHaveText('n2 114');
@@ -63,6 +67,8 @@ test('typed logs start a paused run that can be asked about and shared', async (
 
   await button(await openSection(page, 'Cluster'), 'Type logs…').click();
   await expect(field).toHaveValue(LOGS);
+  await button(dialog, 'How could this happen?').click();
+  await expect(page.locator('.sentence')).toHaveText(/All logs start empty|wins term 1/);
 });
 
 test('Break it switches a rule off on typed logs, and offers them again after a search elsewhere', async ({ page }) => {

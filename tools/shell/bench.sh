@@ -41,6 +41,7 @@ run_benchmarks() {
   for name in load hints first-visit frame lecture embed seek cores; do guard 600 node "benches/$name.mjs" dist; done
   guard 300 node benches/seek.mjs dist firefox
   guard 900 node benches/why.mjs dist
+  guard 300 node benches/reachability.mjs dist
   guard 900 node benches/stalls.mjs dist
   guard 300 node benches/diagram.mjs
   say "a room with 500 participants"

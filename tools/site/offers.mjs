@@ -1,7 +1,8 @@
 // What the page offers when a story has ended, and in the challenge of the front page; see
 // www/core/widgets/offer-links.js.
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { encodeLink } from '../../www/core/session/share-link.js';
 import { figuresOf, readLessons } from '../lessons/lesson-files.mjs';
 import { measureLesson } from '../lessons/lesson-length.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
@@ -10,6 +11,9 @@ import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 /** @typedef {Edition['stories'][number]} Story */
 /** @typedef {import('../lessons/lesson-files.mjs').Lesson} Lesson */
 /** @typedef {import('../../www/core/widgets/offer-links.js').Offer} Offer */
+
+/** The story whose given logs raise the question of how they came about. */
+const STORY_WITH_HISTORY = 'figure_7';
 
 /**
  * The first lesson that shows a story in a figure, or else the first that links to it.
@@ -52,6 +56,18 @@ async function lessonOffer({ from, words, place }, lesson, lang) {
 }
 
 /**
+ * A link that contains the history of a story's given logs.
+ *
+ * @param {Edition} edition
+ * @returns {Promise<Offer>}
+ */
+async function historyOffer({ from, wasm, tag, words }) {
+  const story = await readFile(join(from, `scenarios/${STORY_WITH_HISTORY}.toml`), 'utf8');
+  const href = await encodeLink(wasm.history_of_logs(story));
+  return { label: words.offers.firstLogs, title: words.offers.history, lang: tag, href };
+}
+
+/**
  * Writes `offers-en.json` or its like. Stories follow each other as in scenarios/list.toml, and a narrated one never
  * leads to one without narration.
  *
@@ -71,12 +87,15 @@ export async function writeOffers(edition, to) {
     { label: names.stories, title: words.allStories, lang: tag, href: place('stories') },
   ];
 
+  const history = await historyOffer(edition);
+
   const offersAfter = (/** @type {Story} */ story) => {
     const peers = stories.filter(({ scenes }) => Boolean(scenes) === Boolean(story.scenes));
     const next = peers[peers.indexOf(story) + 1];
     const lesson = lessonOf(lessons, story);
     const onward = next ? [storyOffer(edition, next)] : afterLast;
     // A phone has room for two.
+    if (story.name === STORY_WITH_HISTORY) return [onward[0], history];
     return lesson ? [onward[0], lessonOffers[lessons.indexOf(lesson)]] : onward;
   };
   /** @type {import('../../www/core/widgets/offer-links.js').Catalog} */

@@ -10,6 +10,7 @@ import { readRecording } from '../../tools/shared/picture.mjs';
 import { openWasm } from '../../tools/shared/simulation.mjs';
 import { goToUntoldScene } from '../core/session/compat.js';
 import { Session } from '../core/session/session.js';
+import { decodeLink } from '../core/session/share-link.js';
 import { hasStoryEnded, isAtRest } from '../views/story/story-end.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { RecordedScenes } from '../views/story/recorded-scenes.js';
@@ -59,12 +60,18 @@ test('a story offers the lesson that shows it or links to it, in the language of
   assert.match(german.firstLesson.label, /^Lektion 1 · \d+ Min\.$/);
 });
 
+test('Figure 7 offers the history of its logs', async () => {
+  const { text } = await decodeLink(linksAfter(catalogIn('de'), 'figure_7')[1]);
+  assert.match(text, /expect log n7 = 1 1 1 2 2 2 3 3 3 3 3\n'''/);
+  assert.doesNotMatch(text, /\[given/);
+});
+
 test('every page that is offered exists', () => {
   const offers = LANGUAGES.map(catalogIn).flatMap(({ firstLesson, stories }) => [
     firstLesson,
     stories.map(({ offers }) => offers),
   ]);
-  const pages = offers.flat(2).filter(({ href }) => !href.startsWith('?'));
+  const pages = offers.flat(2).filter(({ href }) => !/^[?#]/.test(href));
   assert.ok(pages.length > 50);
   for (const { href } of pages) assert.ok(existsSync(`dist/${href}`), href);
 });

@@ -38,9 +38,9 @@ pub(crate) fn replication(reign: &Reign) -> String {
     let ending = if receivers.is_empty() {
         "It crashes before any other log changes.".to_string()
     } else if receivers.iter().all(has_whole_log) {
-        format!("{names} {get} its whole log before it crashes.")
+        format!("It crashes after {names} {get} its whole log.")
     } else {
-        format!("{names} {get} a prefix of its log before it crashes.")
+        format!("It crashes after {names} {get} a prefix of its log.")
     };
     format!("{leader} appends {entries}. {ending}")
 }

@@ -35,7 +35,9 @@ pub(crate) fn write_story(logs: &[Log], reigns: &[Reign]) -> Result<Scenario, St
     }
 
     writer.say_after(previous, "Now the servers have the given logs.")?;
-    writer.expect_logs(logs)?;
+    for (node, log) in (1..).map(NodeId).zip(logs) {
+        writer.expect_log(node, log)?;
+    }
     Ok(writer.scenario)
 }
 
@@ -98,11 +100,13 @@ impl StoryWriter {
         self.add(&format!("restart {leader}"))
     }
 
-    fn expect_logs(&mut self, logs: &[Log]) -> Result<(), String> {
-        for (node, log) in (1..).map(NodeId).zip(logs) {
-            self.add(&format!("expect log {node} = {}", log_text(log)))?;
+    fn expect_log(&mut self, node: NodeId, log: &Log) -> Result<(), String> {
+        // `expect log n1 = 15` would get a warning that it may mean `1 5`.
+        let looks_like_typo = log.len() == 1 && log[0] > 9;
+        if looks_like_typo {
+            return self.add(&format!("expect last {node} = 1"));
         }
-        Ok(())
+        self.add(&format!("expect log {node} = {}", log_text(log)))
     }
 
     fn has_message(&self, from: impl Into<Process>, to: NodeId) -> bool {
@@ -112,12 +116,22 @@ impl StoryWriter {
     /// The scene of an election, after one for the terms that nobody wins. Every server hears of each winner.
     fn elect(&mut self, reign: &Reign, previous: Option<&Reign>) -> Result<(), String> {
         let Reign { leader, term, .. } = *reign;
-        let failed_terms = previous.map_or(0, |previous| previous.term) + 1..term;
-        if failed_terms.is_empty() {
+        let skipped_terms = previous.map_or(0, |previous| previous.term) + 1..term;
+        if self.logs.len() == 1 {
+            // A single server elects itself whenever it starts.
+            self.say_after(previous, &captions::election(reign))?;
+            for _ in skipped_terms {
+                self.add(&format!("crash {leader}"))?;
+                self.add(&format!("restart {leader}"))?;
+            }
+            return self.add(&format!("expect term {leader} = {term}"));
+        }
+
+        if skipped_terms.is_empty() {
             self.say_after(previous, &captions::election(reign))?;
         } else {
-            self.say_after(previous, &captions::failed_elections(leader, &failed_terms))?;
-            for _ in failed_terms {
+            self.say_after(previous, &captions::failed_elections(leader, &skipped_terms))?;
+            for _ in skipped_terms {
                 self.add(&format!("timeout {leader}"))?;
                 self.add("drop all all")?;
             }
@@ -149,9 +163,9 @@ impl StoryWriter {
         self.add(&format!("crash {leader}"))?;
         self.add("drop all all")?;
 
-        self.expect_logs(&reign.logs)?;
         let before = std::mem::replace(&mut self.logs, reign.logs.clone());
         for ((node, old), new) in (1..).map(NodeId).zip(&before).zip(&reign.logs).filter(|((_, old), new)| old != new) {
+            self.expect_log(node, new)?;
             let unchanged = old.iter().zip(new).take_while(|(old, new)| old == new).count();
             self.add(&format!("point entries {}-{} on {node}", unchanged + 1, new.len()))?;
         }

@@ -45,7 +45,7 @@ fn a_story_has_two_scenes_for_each_leader() {
             "n1 restarts. n3 wins term 4, although n1 refuses: its log is more up to date.",
             "n3 appends entry 1. It crashes before any other log changes.",
             "n3 restarts. n1 wins term 5, although n3 refuses: its log is more up to date.",
-            "n1 appends nothing. n2 gets a prefix of its log before it crashes.",
+            "n1 appends nothing. It crashes after n2 gets a prefix of its log.",
             "n1 restarts. Now the servers have the given logs.",
         ]
     );
@@ -55,7 +55,7 @@ fn a_story_has_two_scenes_for_each_leader() {
 fn unusual_histories_play_too() {
     let more_leaders_than_clients = "1 2 3 4 5 6 7 8 9 10 11 11 12 / 1 2 3 4 5 6 7 8 9 10 11 / 1 2";
     let with_vanishing_entry = "1 / 1 / 2 / 4 / 4 4 / 4 5";
-    for logs in ["/ /", "1 1 1 3 3", "2 2 3 / 2", more_leaders_than_clients, with_vanishing_entry] {
+    for logs in ["/ /", "1 1 1 3 3", "2 5", "15 / 15 /", "2 2 3 / 2", more_leaders_than_clients, with_vanishing_entry] {
         play_story(&parse_logs(logs));
     }
 }

@@ -15,6 +15,7 @@ use self::row::Row;
 use self::words::SEPARATORS;
 use crate::playground::settings::{InferredTerms, Settings};
 use crate::playground::{card, impossible_states, inferred_terms};
+use crate::reachability::{self, log_text};
 use crate::scenario::{Scenario, input_warnings};
 use crate::types::{NodeId, excerpt};
 
@@ -27,6 +28,8 @@ pub(crate) struct TypedLogs {
     lines: Vec<usize>,
     /// The terms in the log of each node. Empty if one of the problems is an error.
     logs: Vec<Vec<u64>>,
+    /// Whether Raft can reach these logs. If it can't, a warning says why.
+    verdict: Option<&'static str>,
     problems: Vec<Problem>,
     inferred: Option<InferredTerms>,
     /// The scenario file, unless one of the problems is an error.
@@ -170,7 +173,7 @@ impl TypedLogs {
 
     fn make_scenario(&mut self, rows: &[Row]) {
         let logs: Vec<Vec<u64>> = rows.iter().map(|row| row.terms().unwrap_or_default()).collect();
-        let texts: Vec<String> = logs.iter().map(|terms| write_log(terms)).collect();
+        let texts: Vec<String> = logs.iter().map(|terms| log_text(terms)).collect();
         let mut settings = Settings::default();
         let mut set = |logs: &mut TypedLogs, line, name: &str, value: &str| {
             if let Err(error) = settings.set(name, value) {
@@ -194,12 +197,9 @@ impl TypedLogs {
             self.report(rows[id.index()].line(), Severity::Warning, why);
         }
         self.lines = rows.iter().map(Row::line).collect();
+        self.verdict = Some(reachability::decide(&logs).name());
         self.logs = logs;
         self.inferred = inferred_terms(&settings);
         self.scenario = Some(Scenario { settings, ..Scenario::default() }.to_string());
     }
-}
-
-fn write_log(terms: &[u64]) -> String {
-    terms.iter().map(u64::to_string).collect::<Vec<_>>().join(" ")
 }

@@ -1,8 +1,10 @@
 //! `why`: explains a moment of a run.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use crate::common::cli::{assert_contains, output_of, refusal_of};
+use crate::common::cli::{
+    assert_contains, empty_folder, output_of, path_text, refusal_of, run_with_status, stderr, stdout, write_file,
+};
 
 #[test]
 fn why_prints_sentences_and_the_events_that_led_to_this() {
@@ -23,7 +25,7 @@ fn why_can_print_json() {
     assert_eq!(answer["question"], "entry n2 1");
     assert_eq!(answer["reasons"][0]["text"], "n2 does not have entry 1.");
     assert_eq!(answer["claims"][0]["kind"], "lacks-entry");
-    assert_eq!(answer["claims"][0]["values"], serde_json::json!({ "node": "n2", "slot": 1 }));
+    assert_eq!(answer["claims"][0]["values"], json!({ "node": "n2", "slot": 1 }));
     assert!(answer["chain"].is_array() && answer["all"].is_array(), "{answer}");
 }
 
@@ -41,8 +43,47 @@ fn an_invalid_question_is_refused_with_one_sentence() {
             &["split_vote", "leader", "--at", "0ms#999"],
             "`--at 0ms#999` is after the end of this run: the last moment is 0ms#",
         ),
+        (&["figure_7", "history", "--at", "0ms"], "remove `--at`"),
         (&["no_such_file", "leader"], "no_such_file"),
     ] {
         assert_contains(&refusal_of(&[&["why"], arguments].concat()), &[sentence]);
+    }
+}
+
+#[test]
+fn the_history_of_given_logs_can_be_saved_and_played() {
+    let story = path_text(&empty_folder("why_history").join("story.toml"));
+    let answer: Value =
+        serde_json::from_str(&output_of(&["why", "figure_7", "history", "--json", "--save", &story])).expect("JSON");
+    assert_eq!(answer["verdict"], "reachable");
+    assert_eq!(answer["logs"][2], json!([1, 1, 1, 4]));
+    assert_eq!(answer["history"][6]["logs"], answer["logs"]);
+    output_of(&["run", &story]);
+}
+
+#[test]
+fn unreachable_logs_get_their_reason_and_a_warning() {
+    let text = "num_nodes = 3\nscript = 'at 0ms'\n[given]\nn1.log = '1'\nn2.log = '2'\nn3.log = '3'";
+    let file = write_file(&empty_folder("why_unreachable").join("logs.toml"), text);
+    let output = run_with_status(0, &["why", &file, "history", "--json"]);
+    let answer: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert_eq!(answer["verdict"], "unreachable");
+    assert_eq!(answer["obstacle"], json!({ "kind": "refused-winner", "node": "n3" }));
+    let warning = "Raft cannot reach this state: nobody could have won term 3.";
+    assert_contains(&stderr(&output), &[warning]);
+}
+
+#[test]
+fn history_says_where_it_does_not_apply() {
+    let folder = empty_folder("why_inapplicable");
+    for (text, reason) in [
+        ("num_nodes = 3", "no given logs"),
+        ("protocol = 'multi_paxos'", "another protocol"),
+        ("given.n1.snapshot = '2 term 1'", "snapshot"),
+        ("given.n1.members = 'n1 n2 n3'", "configuration"),
+        ("given.n1.log = '1, 1 members n1 n2 n3 n4'", "configuration"),
+    ] {
+        let output = run_with_status(0, &["why", &write_file(&folder.join("logs.toml"), text), "history"]);
+        assert_contains(&stdout(&output), &["does not apply", reason]);
     }
 }

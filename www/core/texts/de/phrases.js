@@ -29,6 +29,33 @@ export const phrases = {
   '# start in term #, because the logs show that this term has had its election.':
     '# beginnen in Amtszeit #, denn die Logs zeigen, dass ihre Wahl schon stattgefunden hat.',
 
+  // The history of given logs; see src/scenario/log_history/captions.rs.
+  'How these logs could come about': 'Wie diese Logs entstehen konnten',
+  'This is one way in which Raft can reach the given logs, and there may be others.':
+    'Das ist ein Weg, auf dem Raft die vorgegebenen Logs erreichen kann, und es kann weitere geben.',
+  'Only the terms of the entries matter, so each leader appends copies of one write.':
+    'Es zählen nur die Amtszeiten der Einträge, daher hängt jeder Leader Kopien desselben Schreibzugriffs an.',
+  'All logs start empty.': 'Am Anfang sind alle Logs leer.',
+  "Nobody wins term #, because #'s vote requests are lost.":
+    'Amtszeit # gewinnt niemand, denn die Stimmanfragen von # gehen verloren.',
+  "Nobody wins terms # to #, because #'s vote requests are lost.":
+    'Die Amtszeiten # bis # gewinnt niemand, denn die Stimmanfragen von # gehen verloren.',
+  '# wins term # with all votes.': '# gewinnt Amtszeit # mit allen Stimmen.',
+  '# wins term #, although # refuses: its log is more up to date.':
+    '# gewinnt Amtszeit #, obwohl # ablehnt: Dessen Log ist aktueller.',
+  '# wins term #, although # refuse: their logs are more up to date.':
+    '# gewinnt Amtszeit #, obwohl # ablehnen: Deren Logs sind aktueller.',
+  '# appends nothing.': '# hängt nichts an.',
+  '# appends entry #.': '# hängt Eintrag # an.',
+  '# appends entries # to #.': '# hängt die Einträge # bis # an.',
+  'It crashes before any other log changes.': 'Er stürzt ab, bevor sich ein anderes Log ändert.',
+  'It crashes after # gets its whole log.': 'Er stürzt ab, nachdem # sein ganzes Log erhalten hat.',
+  'It crashes after # get its whole log.': 'Er stürzt ab, nachdem # sein ganzes Log erhalten haben.',
+  'It crashes after # gets a prefix of its log.': 'Er stürzt ab, nachdem # den Anfang seines Logs erhalten hat.',
+  'It crashes after # get a prefix of its log.': 'Er stürzt ab, nachdem # den Anfang seines Logs erhalten haben.',
+  '# restarts.': '# startet neu.',
+  'Now the servers have the given logs.': 'Jetzt haben die Server die vorgegebenen Logs.',
+
   // Reasons of questions that have no kind of their own.
   "#'s log is #.": 'Die Einträge im Log von # haben die Amtszeiten #.',
   "#'s commitIndex is #.": 'Der commitIndex von # ist #.',

@@ -1,6 +1,7 @@
-// The dialog "Type logs": a line per server, from which a paused run starts.
+// The dialog "Type logs": a line per server, from which a paused run starts or to which a story leads.
 
 import { html, nothing, render } from 'lit-html';
+import { errorMessage } from '../../../core/model/errors.js';
 import { withOpeningScene, writeCurrentLogs } from '../../../core/session/typed-logs.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
@@ -108,11 +109,39 @@ class LogsDialog {
       closeDialog(this.#body);
       this.#onStart();
     } else {
-      this.#refusal = app.feedback('open');
-      app.setFeedback('open');
-      this.#render();
+      this.#showRefusalOfApp();
     }
   };
+
+  #playHistory = async () => {
+    const app = this.#app;
+    // The user may have typed since the last check.
+    this.#check();
+    const { scenario, verdict } = this.#logs;
+    if (scenario === undefined || verdict !== 'reachable') return this.#field.focus();
+
+    let story;
+    try {
+      story = app.session.wasm.history_of_logs(scenario);
+    } catch (error) {
+      return this.#showRefusal(errorMessage(error));
+    }
+    if (!(await app.open('open', story))) return this.#showRefusalOfApp();
+    closeDialog(this.#body);
+    app.show('stage');
+  };
+
+  /** @param {string} text */
+  #showRefusal(text) {
+    this.#refusal = text;
+    this.#render();
+  }
+
+  /** Moves the app's reason for not opening a run into the dialog. */
+  #showRefusalOfApp() {
+    this.#showRefusal(this.#app.feedback('open'));
+    this.#app.setFeedback('open');
+  }
 
   get #warnings() {
     return this.#logs.problems.filter(({ severity }) => severity === 'warning').map(({ text }) => text);
@@ -181,9 +210,20 @@ class LogsDialog {
       </div>
       <div class="logs-reading">
         <div id="logs-problems" role="status">${this.#problemList(faults)}</div>
-        ${logsGrid(logs, this.#words.grid)}
+        ${logsGrid(logs, this.#words.grid)} ${this.#verdict()}
       </div>
       <div id="logs-notes" role="status">${this.#problemList(notes)}</div>
+    </div>`;
+  }
+
+  /** Whether Raft can reach the logs. Empty logs need no verdict. */
+  #verdict() {
+    const { logs, verdict } = this.#logs;
+    const shown = logs.some((log) => log.length > 0) ? verdict : undefined;
+    const historyButton = html`<button type="button" @click=${this.#playHistory}>${this.#words.history}</button>`;
+    return html`<div class="logs-verdict">
+      <p role="status">${shown ? this.#words.verdicts[shown] : nothing}</p>
+      ${shown === 'reachable' ? historyButton : nothing}
     </div>`;
   }
 

@@ -56,6 +56,8 @@ export const texts = {
     label: 'Wie geht es weiter?',
     nextStory: 'Nächste Geschichte',
     lesson: (number, minutes) => `Lektion ${number} · ${minutes} Min.`,
+    firstLogs: 'Die Logs aus Figure 7',
+    history: 'Wie konnte das passieren?',
     breakIt: 'Schalte eine Regel von Raft ab',
     allStories: 'Wähle eine andere',
   },

@@ -52,6 +52,8 @@ export const texts = {
     label: 'What next?',
     nextStory: 'Next story',
     lesson: (/** @type {number} */ number, /** @type {number} */ minutes) => `Lesson ${number} · ${minutes} min`,
+    firstLogs: 'The logs of Figure 7',
+    history: 'How could this happen?',
     breakIt: 'Switch off one of Raft’s rules',
     allStories: 'Choose another one',
   },

@@ -23,10 +23,16 @@ export const texts = {
       empty: 'leeres Log',
       more: (entries) => `und ${entries} mehr`,
     },
+    verdicts: {
+      reachable: 'Raft kann diese Logs erreichen.',
+      unreachable: 'Raft kann diese Logs nicht erreichen. Die Warnung nennt den Grund.',
+      undecided: 'Ob Raft diese Logs erreichen kann, bleibt offen: Die Suche fand weder einen Weg noch einen Beweis.',
+    },
+    history: 'Wie konnte das passieren?',
     start: 'Starten',
     startAnyway: 'Trotzdem starten',
     effect:
-      'Das ersetzt den aktuellen Lauf durch einen angehaltenen Raft-Cluster ohne Leader, der noch nichts als bestätigt kennt.',
+      'Der Start ersetzt den aktuellen Lauf durch einen angehaltenen Raft-Cluster ohne Leader, der noch nichts als bestätigt kennt.',
   },
   request: {
     title: 'Schlüssel wählen',

@@ -22,9 +22,15 @@ export const texts = {
       empty: 'empty log',
       more: (/** @type {number} */ entries) => `and ${entries} more`,
     },
+    verdicts: {
+      reachable: 'Raft can reach these logs.',
+      unreachable: 'Raft cannot reach these logs. The warning says why.',
+      undecided: 'It is undecided whether Raft can reach these logs: the search found no history, and no proof either.',
+    },
+    history: 'How could this happen?',
     start: 'Start',
     startAnyway: 'Start anyway',
-    effect: 'This replaces the current run with a paused Raft cluster that has no leader and knows of no commit.',
+    effect: 'Starting replaces the current run with a paused Raft cluster that has no leader and knows of no commit.',
   },
   request: {
     title: 'Choose a key',

@@ -1,0 +1,40 @@
+// The verdict on typed logs, and the story of how they came about. src/scenario/log_history/tests.rs plays many more.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { loadLanguage } from '../core/texts/languages.js';
+import { wasm } from './packages.js';
+import { contradictions, openStage, textOf } from './stories.js';
+
+const historyOf = (logs) => wasm.history_of_logs(wasm.read_logs(logs).scenario);
+
+test('typed logs get a verdict, and unreachable ones a warning at the line of the impossible winner', () => {
+  assert.equal(wasm.read_logs('1\n1\n2').verdict, 'reachable');
+  assert.equal(wasm.read_logs('2 1').verdict, undefined);
+  assert.equal(wasm.read_logs(Array.from({ length: 200 }, (_, at) => at + 1).join(' ')).verdict, 'undecided');
+
+  const { verdict, problems } = wasm.read_logs('1\n3\n2');
+  const [{ line, severity, text }] = problems;
+  assert.deepEqual([verdict, line, severity], ['unreachable', 2, 'warning']);
+  assert.match(text, /nobody could have won term 3/);
+  assert.throws(() => historyOf('1\n3\n2'), /no history/);
+});
+
+test('each caption of a history fits its picture, and has a translation', async () => {
+  const { translate } = await loadLanguage('de');
+  // Between them, these have every form of sentence.
+  const stories = [wasm.history_of_logs(textOf('figure_7')), historyOf('3 3 / 3 / 5'), historyOf('1 / 1 / 1 / 2 / 3')];
+  for (const story of stories) {
+    const { session, scenes, move } = await openStage(story);
+    const texts = [session.scenario.title, session.scenario.story, scenes.current.sentence];
+    while (!scenes.isOver) {
+      await move(() => scenes.next());
+      assert.deepEqual(contradictions(scenes.current), []);
+      texts.push(scenes.current.sentence);
+    }
+    assert.match(texts.at(-1), /have the given logs/);
+    for (const sentence of texts.flatMap((text) => text.split(/(?<=\.) /)))
+      assert.notEqual(translate(sentence), sentence);
+    session.close();
+  }
+});
