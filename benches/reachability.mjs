@@ -59,7 +59,7 @@ function drawLogs() {
  * @returns {{ verdict: string, time: number }[]}
  */
 function measure(texts) {
-  const { wasm } = /** @type {any} */ (window).raftPlayground.app.session;
+  const { wasm } = /** @type {any} */ (window).raftPlayground.session;
   return texts.map((text) => {
     const began = performance.now();
     const { verdict } = wasm.read_logs(text);

@@ -68,7 +68,7 @@ test('typed logs start a paused run that can be asked about and shared', async (
   await button(await openSection(page, 'Cluster'), 'Type logs…').click();
   await expect(field).toHaveValue(LOGS);
   await button(dialog, 'How could this happen?').click();
-  await expect(page.locator('.sentence')).toHaveText(/All logs start empty|wins term 1/);
+  await expect(page.locator('.sentence')).toHaveText(/All logs start empty/);
 });
 
 test('Break it switches a rule off on typed logs, and offers them again after a search elsewhere', async ({ page }) => {

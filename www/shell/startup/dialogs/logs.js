@@ -113,7 +113,7 @@ class LogsDialog {
     }
   };
 
-  #playHistory = async () => {
+  #openHistory = async () => {
     const app = this.#app;
     // The user may have typed since the last check.
     this.#check();
@@ -126,7 +126,7 @@ class LogsDialog {
     } catch (error) {
       return this.#showRefusal(errorMessage(error));
     }
-    if (!(await app.open('open', story))) return this.#showRefusalOfApp();
+    if (!(await app.open('open', story, { isPaused: true }))) return this.#showRefusalOfApp();
     closeDialog(this.#body);
     app.show('stage');
   };
@@ -220,7 +220,7 @@ class LogsDialog {
   #verdict() {
     const { logs, verdict } = this.#logs;
     const shown = logs.some((log) => log.length > 0) ? verdict : undefined;
-    const historyButton = html`<button type="button" @click=${this.#playHistory}>${this.#words.history}</button>`;
+    const historyButton = html`<button type="button" @click=${this.#openHistory}>${this.#words.history}</button>`;
     return html`<div class="logs-verdict">
       <p role="status">${shown ? this.#words.verdicts[shown] : nothing}</p>
       ${shown === 'reachable' ? historyButton : nothing}

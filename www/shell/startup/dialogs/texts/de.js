@@ -25,7 +25,7 @@ export const texts = {
     },
     verdicts: {
       reachable: 'Raft kann diese Logs erreichen.',
-      unreachable: 'Raft kann diese Logs nicht erreichen. Die Warnung nennt den Grund.',
+      unreachable: 'Raft kann diese Logs nicht erreichen.',
       undecided: 'Ob Raft diese Logs erreichen kann, bleibt offen: Die Suche fand weder einen Weg noch einen Beweis.',
     },
     history: 'Wie konnte das passieren?',

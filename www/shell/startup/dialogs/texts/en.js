@@ -24,7 +24,7 @@ export const texts = {
     },
     verdicts: {
       reachable: 'Raft can reach these logs.',
-      unreachable: 'Raft cannot reach these logs. The warning says why.',
+      unreachable: 'Raft cannot reach these logs.',
       undecided: 'It is undecided whether Raft can reach these logs: the search found no history, and no proof either.',
     },
     history: 'How could this happen?',
