@@ -63,7 +63,7 @@ async function lessonOffer({ from, words, place }, lesson, lang) {
  */
 async function historyOffer({ from, wasm, tag, words }) {
   const story = await readFile(join(from, `scenarios/${STORY_WITH_HISTORY}.toml`), 'utf8');
-  const href = await encodeLink(wasm.history_of_logs(story));
+  const href = `?view=stage${await encodeLink(wasm.history_of_logs(story))}`;
   return { label: words.offers.firstLogs, title: words.offers.history, lang: tag, href };
 }
 

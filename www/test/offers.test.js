@@ -61,7 +61,9 @@ test('a story offers the lesson that shows it or links to it, in the language of
 });
 
 test('Figure 7 offers the history of its logs', async () => {
-  const { text } = await decodeLink(linksAfter(catalogIn('de'), 'figure_7')[1]);
+  const { search, hash } = new URL(linksAfter(catalogIn('de'), 'figure_7')[1], 'http://localhost/');
+  assert.equal(search, '?view=stage');
+  const { text } = await decodeLink(hash);
   assert.match(text, /expect log n7 = 1 1 1 2 2 2 3 3 3 3 3\n'''/);
   assert.doesNotMatch(text, /\[given/);
 });
@@ -71,7 +73,7 @@ test('every page that is offered exists', () => {
     firstLesson,
     stories.map(({ offers }) => offers),
   ]);
-  const pages = offers.flat(2).filter(({ href }) => !/^[?#]/.test(href));
+  const pages = offers.flat(2).filter(({ href }) => !href.startsWith('?'));
   assert.ok(pages.length > 50);
   for (const { href } of pages) assert.ok(existsSync(`dist/${href}`), href);
 });

@@ -35,7 +35,8 @@ function addressOf({ href }) {
   if (!href.startsWith('?')) return href;
   const query = new URLSearchParams(location.search);
   const appearance = { lang: query.get('lang') ?? undefined, theme: query.get('theme') ?? undefined };
-  return withOptions(new URL(href, location.href), appearance).search;
+  const { search, hash } = withOptions(new URL(href, location.href), appearance);
+  return search + hash;
 }
 
 /** @param {Offer} offer */
