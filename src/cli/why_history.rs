@@ -78,7 +78,6 @@ impl HistoryAnswer {
 }
 
 fn reign_json(reign: &Reign) -> Value {
-    let all = (1..).map(NodeId).take(reign.logs.len());
-    let votes: Vec<NodeId> = all.filter(|&node| !reign.refused_by.contains(node)).collect();
+    let votes: Vec<NodeId> = reign.followers().minus(reign.refused_by).with(reign.leader).iter().collect();
     json!({ "term": reign.term, "leader": reign.leader, "votes": votes, "logs": reign.logs })
 }

@@ -112,6 +112,8 @@ pub struct Bugs {
     injected: u64,
     /// One bit for each [`AddedRule`](super::AddedRule) that is off.
     pub(super) rules_off: u64,
+    /// Raft's option of this name, for which its public `Config` cannot get a field.
+    pub(crate) extra_noops: u64,
 }
 
 impl Hash for Bugs {
@@ -124,6 +126,9 @@ impl Hash for Bugs {
             Ok(0) => {}
             Ok(first_eight) => first_eight.hash(hasher),
             Err(_) => self.rules_off.hash(hasher),
+        }
+        if self.extra_noops != 0 {
+            ("extra_noops", self.extra_noops).hash(hasher);
         }
     }
 }
@@ -176,7 +181,7 @@ impl Bugs {
         Bugs::default().replace(all, text)
     }
 
-    /// Like [`Bugs::parse`], and keeps the added rules as they are.
+    /// Like [`Bugs::parse`], and keeps the added rules and options as they are.
     pub(crate) fn replace(self, all: &[Bug], text: &str) -> Result<Bugs, String> {
         let mut bugs = Bugs::default();
         for word in text.split_whitespace().filter(|word| *word != NO_BUG) {
@@ -188,6 +193,7 @@ impl Bugs {
             bugs = bugs.with(index);
         }
         bugs.rules_off = self.rules_off;
+        bugs.extra_noops = self.extra_noops;
         Ok(bugs)
     }
 

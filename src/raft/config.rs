@@ -27,18 +27,11 @@
 //
 // 1. In `src/protocol/injected_bug.rs`, add a field `pub(crate) NAME: u64` (or `bool`) to `Bugs`. If its default isn't
 //    0 or `false`, implement `Default` by hand.
-// 2. In the same file, add `bugs.NAME = self.NAME;` to `Bugs::replace`, or else setting `bug` resets the option. Append
-//    `if self.NAME != Bugs::default().NAME { ("NAME", self.NAME).hash(hasher); }` to `Bugs::hash`, so that existing
-//    fingerprints stay the same.
-// 3. In `src/raft/show/options.rs`, add a `ProtocolOption` like that of `heartbeat` to `OPTIONS`. Use `Kind::Number`
-//    and the parser `number`, or `Kind::Switch` and `switch`:
-//        get: |config| config.bugs.NAME.to_string(),
-//        set: |config, text| number(text).map(|value| config.bugs.NAME = value),
-//    That makes it available in scenario files, `set` steps, `swarm --set`, links and the Lab.
-// 4. In the same file, make `with_preset` take the option from the preset, as it does the public fields:
-//        let mut bugs = config.bugs;
-//        bugs.NAME = preset.bugs.NAME;
-//        Config { bugs, ..preset }
+// 2. In the same file, treat it like `extra_noops`: in `Bugs::replace`, or else setting `bug` resets the option, and in
+//    `Bugs::hash`, so that existing fingerprints stay the same.
+// 3. In `src/raft/show/options.rs`, add a `ProtocolOption` like that of `extra_noops` to `OPTIONS`. That makes it
+//    available in scenario files, `set` steps, `swarm --set`, links and the Lab.
+// 4. In the same file, make `with_preset` take the option from the preset, as it does `extra_noops`.
 // 5. Read `config.bugs.NAME` in the algorithm. As above, it must work with the existing messages. If it changes a rule
 //    or a timeout that "Why?" reasons about, read it in `src/raft/show/why/` too.
 // 6. Let the fuzzer set another value in `SWARM_VARIANTS`, or give a reason in `EXCEPTIONS`, as in step 5 above. A new

@@ -45,6 +45,9 @@ impl Raft {
             fired!(out, Noop);
             self.append_noop(out);
         }
+        for _ in 0..config.bugs.extra_noops {
+            self.append_noop(out);
+        }
         self.notify_remembered_non_members(config, first_own_entry);
         self.start_quorum_timer(config, out);
         let is_first_heartbeat = true;

@@ -21,6 +21,12 @@ pub(crate) struct Reign {
     pub logs: Vec<Log>,
 }
 
+impl Reign {
+    pub(crate) fn followers(&self) -> NodeSet {
+        (0..self.logs.len()).map(node_at).filter(|&node| node != self.leader).collect()
+    }
+}
+
 /// One server's way to a log: what it receives from whom, as the position of an election and a log.
 type Route = Vec<(usize, LogId)>;
 

@@ -34,6 +34,7 @@ const EXCEPTIONS: &[(&str, &str)] = &[
     ("option tell_removed", OLD_RULE),
     ("option ignore_removed", OLD_RULE),
     ("option timer_limits", "it only decides which settings are refused"),
+    ("option extra_noops", "the random histories of src/scenario/log_history/tests.rs use it"),
     ("event admin-command-refused", "the simulation refuses such a command before the node gets it"),
     ("event invalid-message", INVALID),
     ("event seed-set", "each run of the swarm has a seed of its own already"),

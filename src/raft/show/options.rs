@@ -82,6 +82,17 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
         "A new leader appends an empty entry, which also commits the entries of earlier terms.",
         "Raft §8"
     ),
+    ProtocolOption {
+        name: "extra_noops",
+        label: "extra no-op entries",
+        sentence: "A new leader appends this many more empty entries. A script can use this to build logs without clients.",
+        section: "Raft §8",
+        group: ELECTIONS,
+        kind: Kind::Number,
+        safety: false,
+        get: |config| config.bugs.extra_noops.to_string(),
+        set: |config, text| number_in(0, MAX_EXTRA_NOOPS, text).map(|count| config.bugs.extra_noops = count),
+    },
     option!(
         ELECTIONS,
         pre_vote,
@@ -409,7 +420,9 @@ pub(in crate::raft) const PRESET: ProtocolOption<Config> = ProtocolOption {
 
 /// Injected bugs and the options for compatibility are not a part of a preset, so they keep their values from `config`.
 fn with_preset(config: &Config, preset: Config) -> Config {
-    Config { bugs: config.bugs, ..preset }
+    let mut bugs = config.bugs;
+    bugs.extra_noops = preset.bugs.extra_noops;
+    Config { bugs, ..preset }
 }
 
 /// Options that random fault runs change. Safety depends on none of them. Mostly the lowest and the highest useful
@@ -498,6 +511,8 @@ pub(in crate::raft) const RECOVERY_OPTIONS: &[(&str, &str)] = &[
 
 /// The highest value of a numeric option.
 const MAX_NUMBER: u64 = 1_000_000_000;
+/// A leader appends them all in one step.
+const MAX_EXTRA_NOOPS: u64 = 100;
 
 // The parsers for values. Each error names what is expected, and the caller builds a sentence around it.
 
@@ -506,17 +521,17 @@ fn switch(text: &str) -> Result<bool, String> {
 }
 
 fn number(text: &str) -> Result<u64, String> {
-    number_from(0, text)
+    number_in(0, MAX_NUMBER, text)
 }
 
 fn at_least_one(text: &str) -> Result<u64, String> {
-    number_from(1, text)
+    number_in(1, MAX_NUMBER, text)
 }
 
-fn number_from(lowest: u64, text: &str) -> Result<u64, String> {
+fn number_in(lowest: u64, highest: u64, text: &str) -> Result<u64, String> {
     match text.parse() {
-        Ok(number) if (lowest..=MAX_NUMBER).contains(&number) => Ok(number),
-        _ => Err(format!("a whole number from {lowest} to {MAX_NUMBER}")),
+        Ok(number) if (lowest..=highest).contains(&number) => Ok(number),
+        _ => Err(format!("a whole number from {lowest} to {highest}")),
     }
 }
 

@@ -16,11 +16,11 @@ pub(super) fn failed_elections(candidate: NodeId, terms: &Range<u64>) -> String 
 pub(crate) fn election(reign: &Reign) -> String {
     let Reign { leader, term, refused_by, .. } = reign;
     if refused_by.is_empty() {
-        return format!("{leader} wins term {term} with all votes.");
+        return format!("{leader} asks for votes in term {term}, and all servers agree.");
     }
     let refusers = listed(refused_by.iter());
     let refuse = refused_by.verb("refuses: its log is", "refuse: their logs are");
-    format!("{leader} wins term {term}, although {refusers} {refuse} more up to date.")
+    format!("{leader} asks for votes in term {term}. Only {refusers} {refuse} more up to date.")
 }
 
 pub(crate) fn replication(reign: &Reign) -> String {
@@ -29,6 +29,7 @@ pub(crate) fn replication(reign: &Reign) -> String {
     let entries = match reign.appended {
         0 => "nothing".to_string(),
         1 => format!("entry {last}"),
+        2 => format!("entries {} and {last}", last - 1),
         count => format!("entries {} to {last}", last + 1 - count),
     };
 
@@ -42,5 +43,5 @@ pub(crate) fn replication(reign: &Reign) -> String {
     } else {
         format!("It crashes after {names} {get} a prefix of its log.")
     };
-    format!("{leader} appends {entries}. {ending}")
+    format!("{leader} wins and appends {entries}. {ending}")
 }

@@ -2,7 +2,7 @@
 //!
 //! No time passes in the story: its script fires timers and delivers or drops each message. The script is played while
 //! it is written, because only the simulation knows how many messages a follower needs, and its `expect` lines check
-//! the captions.
+//! the captions. The entries are no-ops, because a client could not write again before its last write is committed.
 
 pub(crate) mod captions;
 #[cfg(test)]
@@ -12,29 +12,34 @@ use crate::playground::settings::Settings;
 use crate::playground::{ProtocolCard, card};
 use crate::reachability::{Log, Reign, log_text};
 use crate::scenario::{Line, Run, Scenario};
-use crate::types::{ClientId, NodeId, Process};
+use crate::types::NodeId;
 
 /// Nobody watches a longer story. Each skipped term takes two lines, so this also ends the work for a huge term.
 const MAX_LINES: usize = 3_000;
-const MAX_CLIENTS: u8 = 9;
+const TOO_LONG: &str = "this history is too long to play: try shorter logs or smaller terms";
 
 const TITLE: &str = "How these logs could come about";
 const STORY: &str = "This is one way in which Raft can reach the given logs, and there may be others. Only the terms of \
-    the entries matter, so each leader appends copies of one write.";
+    the entries matter, so the leaders append no-op entries.";
 
-/// `reigns` must lead to `logs`. Fails if the story would be too long.
+/// `reigns` must lead to `logs`. The error says why their story can't be played.
 pub(crate) fn write_story(logs: &[Log], reigns: &[Reign]) -> Result<Scenario, String> {
-    let mut writer = StoryWriter::new(logs.len(), reigns)?;
+    if logs.len() == 1 {
+        return Err("a single server has no elections to show: add the other servers, even with empty logs".into());
+    }
+    let mut writer = StoryWriter::new(logs.len())?;
     writer.say("All logs start empty.")?;
 
     let mut previous: Option<&Reign> = None;
     for reign in reigns {
-        writer.elect(reign, previous)?;
+        writer.campaign(reign, previous)?;
         writer.lead(reign)?;
         previous = Some(reign);
     }
 
     writer.say_after(previous, "Now the servers have the given logs.")?;
+    // The reader may go on from here.
+    writer.add("set extra_noops 0")?;
     for (node, log) in (1..).map(NodeId).zip(logs) {
         writer.expect_log(node, log)?;
     }
@@ -49,21 +54,13 @@ struct StoryWriter {
     card: ProtocolCard,
     /// The logs at the end of the latest term.
     logs: Vec<Log>,
-    clients_used: u8,
 }
 
 impl StoryWriter {
-    fn new(servers: usize, reigns: &[Reign]) -> Result<StoryWriter, String> {
-        let writers = reigns.iter().filter(|reign| reign.appended > 0).count();
+    fn new(servers: usize) -> Result<StoryWriter, String> {
         let mut settings = Settings::default();
-        for (name, value) in [
-            ("num_nodes", servers.to_string().as_str()),
-            ("num_clients", &writers.clamp(1, MAX_CLIENTS.into()).to_string()),
-            ("overwrite", "true"),
-            // A leader must be able to append nothing, and a follower to stop after any entry.
-            ("noop", "false"),
-            ("batch", "1"),
-        ] {
+        // A leader must be able to append nothing, and a follower to stop after any entry.
+        for (name, value) in [("num_nodes", servers.to_string().as_str()), ("noop", "false"), ("batch", "1")] {
             settings.set(name, value).map_err(|error| error.to_string())?;
         }
         let scenario = Scenario { title: TITLE.into(), story: STORY.into(), settings, ..Scenario::default() };
@@ -72,16 +69,13 @@ impl StoryWriter {
             scenario,
             card: card("raft").map_err(|error| error.to_string())?,
             logs: vec![Log::new(); servers],
-            clients_used: 0,
         })
     }
 
     /// Adds a line to the script, and plays it.
     fn add(&mut self, text: &str) -> Result<(), String> {
         if self.scenario.script.len() == MAX_LINES {
-            return Err(format!(
-                "this history is too long to play, with more than {MAX_LINES} steps: try shorter logs or smaller terms"
-            ));
+            return Err(TOO_LONG.into());
         }
         let Some(line) = Line::parse(text, &self.card)? else { return Ok(()) };
         self.run.perform(&line, &mut |_| ()).map_err(|failure| failure.to_string())?;
@@ -109,24 +103,14 @@ impl StoryWriter {
         self.add(&format!("expect log {node} = {}", log_text(log)))
     }
 
-    fn has_message(&self, from: impl Into<Process>, to: NodeId) -> bool {
+    fn has_message(&self, from: NodeId, to: NodeId) -> bool {
         self.run.cluster().oldest_message(from.into(), to.into(), None).is_some()
     }
 
-    /// The scene of an election, after one for the terms that nobody wins. Every server hears of each winner.
-    fn elect(&mut self, reign: &Reign, previous: Option<&Reign>) -> Result<(), String> {
+    /// The scene in which every server hears a candidate's request, after one for the terms that nobody wins.
+    fn campaign(&mut self, reign: &Reign, previous: Option<&Reign>) -> Result<(), String> {
         let Reign { leader, term, .. } = *reign;
         let skipped_terms = previous.map_or(0, |previous| previous.term) + 1..term;
-        if self.logs.len() == 1 {
-            // A single server elects itself whenever it starts.
-            self.say_after(previous, &captions::election(reign))?;
-            for _ in skipped_terms {
-                self.add(&format!("crash {leader}"))?;
-                self.add(&format!("restart {leader}"))?;
-            }
-            return self.add(&format!("expect term {leader} = {term}"));
-        }
-
         if skipped_terms.is_empty() {
             self.say_after(previous, &captions::election(reign))?;
         } else {
@@ -139,26 +123,25 @@ impl StoryWriter {
         }
 
         self.add(&format!("timeout {leader}"))?;
-        let voters: Vec<NodeId> = (1..).map(NodeId).take(self.logs.len()).filter(|&node| node != leader).collect();
-        for voter in &voters {
+        for voter in reign.followers().iter() {
             self.add(&format!("deliver {leader}->{voter}"))?;
-        }
-        for voter in &voters {
-            self.add(&format!("deliver {voter}->{leader}"))?;
         }
         for voter in reign.refused_by.iter() {
             self.add(&format!("expect vote {voter} = none"))?;
         }
-        self.add(&format!("expect leader {leader}"))
+        Ok(())
     }
 
-    /// The scene in which a leader appends and sends its entries, and crashes.
+    /// The scene in which the candidate wins, appends and sends its entries, and crashes.
     fn lead(&mut self, reign: &Reign) -> Result<(), String> {
         let leader = reign.leader;
         self.say(&captions::replication(reign))?;
-        if reign.appended > 0 {
-            self.append(reign)?;
+        // This fails if a leader has more entries than the option allows.
+        self.add(&format!("set extra_noops {}", reign.appended)).map_err(|_| TOO_LONG)?;
+        for voter in reign.followers().iter() {
+            self.add(&format!("deliver {voter}->{leader}"))?;
         }
+        self.add(&format!("expect leader {leader}"))?;
         self.replicate(reign)?;
         self.add(&format!("crash {leader}"))?;
         self.add("drop all all")?;
@@ -170,27 +153,6 @@ impl StoryWriter {
             self.add(&format!("point entries {}-{} on {node}", unchanged + 1, new.len()))?;
         }
         Ok(())
-    }
-
-    /// A client can't write again until it has an answer, which most of these leaders never give. So each leader gets
-    /// one request from a client of its own, and the network duplicates it.
-    fn append(&mut self, reign: &Reign) -> Result<(), String> {
-        let Reign { leader, term, .. } = *reign;
-        let has_idle_client = self.clients_used < MAX_CLIENTS;
-        self.clients_used += u8::from(has_idle_client);
-        let client = ClientId(self.clients_used);
-        if has_idle_client {
-            self.add(&format!("put {client} x {term} to {leader}"))?;
-        }
-        // Otherwise the last client retries its write, at servers of its own choice.
-        while !self.has_message(client, leader) {
-            self.add(&format!("wake {client}"))?;
-        }
-
-        for _ in 1..reign.appended {
-            self.add(&format!("duplicate {client}->{leader}"))?;
-        }
-        self.add(&format!("deliver all {client}->{leader}"))
     }
 
     /// Delivers messages between the leader and each receiver until that has its entries. The receivers take turns, so

@@ -40,12 +40,12 @@ fn a_story_has_two_scenes_for_each_leader() {
         [
             "All logs start empty.",
             "Nobody wins terms 1 to 2, because n1's vote requests are lost.",
-            "n1 wins term 3 with all votes.",
-            "n1 appends entries 1 to 2. It crashes before any other log changes.",
-            "n1 restarts. n3 wins term 4, although n1 refuses: its log is more up to date.",
-            "n3 appends entry 1. It crashes before any other log changes.",
-            "n3 restarts. n1 wins term 5, although n3 refuses: its log is more up to date.",
-            "n1 appends nothing. It crashes after n2 gets a prefix of its log.",
+            "n1 asks for votes in term 3, and all servers agree.",
+            "n1 wins and appends entries 1 and 2. It crashes before any other log changes.",
+            "n1 restarts. n3 asks for votes in term 4. Only n1 refuses: its log is more up to date.",
+            "n3 wins and appends entry 1. It crashes before any other log changes.",
+            "n3 restarts. n1 asks for votes in term 5. Only n3 refuses: its log is more up to date.",
+            "n1 wins and appends nothing. It crashes after n2 gets a prefix of its log.",
             "n1 restarts. Now the servers have the given logs.",
         ]
     );
@@ -53,17 +53,19 @@ fn a_story_has_two_scenes_for_each_leader() {
 
 #[test]
 fn unusual_histories_play_too() {
-    let more_leaders_than_clients = "1 2 3 4 5 6 7 8 9 10 11 11 12 / 1 2 3 4 5 6 7 8 9 10 11 / 1 2";
     let with_vanishing_entry = "1 / 1 / 2 / 4 / 4 4 / 4 5";
-    for logs in ["/ /", "1 1 1 3 3", "2 5", "15 / 15 /", "2 2 3 / 2", more_leaders_than_clients, with_vanishing_entry] {
+    for logs in ["/ /", "15 / 15 /", "2 2 3 / 2", with_vanishing_entry] {
         play_story(&parse_logs(logs));
     }
 }
 
 #[test]
-fn a_history_that_is_too_long_to_play_is_rejected() {
-    let why = try_story(&parse_logs("1000000000 / /")).expect_err("too long");
-    assert!(why.contains("too long to play"), "{why}");
+fn a_history_that_cannot_be_played_says_why() {
+    let many_entries = "1 ".repeat(101) + "/";
+    for (logs, reason) in [("1000000000 / /", "too long"), (&many_entries, "too long"), ("1 1 3", "single server")] {
+        let why = try_story(&parse_logs(logs)).expect_err(logs);
+        assert!(why.contains(reason), "{why}");
+    }
 }
 
 /// The logs after each change during a run in which messages arrive in any order or never, so that old leaders go on

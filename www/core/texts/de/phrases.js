@@ -33,21 +33,21 @@ export const phrases = {
   'How these logs could come about': 'Wie diese Logs entstehen konnten',
   'This is one way in which Raft can reach the given logs, and there may be others.':
     'Das ist ein Weg, auf dem Raft die vorgegebenen Logs erreichen kann, und es kann weitere geben.',
-  'Only the terms of the entries matter, so each leader appends copies of one write.':
-    'Es zählen nur die Amtszeiten der Einträge, daher hängt jeder Leader Kopien desselben Schreibzugriffs an.',
+  'Only the terms of the entries matter, so the leaders append no-op entries.':
+    'Es zählen nur die Amtszeiten der Einträge, daher hängen die Leader leere Einträge an.',
   'All logs start empty.': 'Am Anfang sind alle Logs leer.',
   "Nobody wins term #, because #'s vote requests are lost.":
     'Amtszeit # gewinnt niemand, denn die Stimmanfragen von # gehen verloren.',
   "Nobody wins terms # to #, because #'s vote requests are lost.":
     'Die Amtszeiten # bis # gewinnt niemand, denn die Stimmanfragen von # gehen verloren.',
-  '# wins term # with all votes.': '# gewinnt Amtszeit # mit allen Stimmen.',
-  '# wins term #, although # refuses: its log is more up to date.':
-    '# gewinnt Amtszeit #, obwohl # ablehnt: Dessen Log ist aktueller.',
-  '# wins term #, although # refuse: their logs are more up to date.':
-    '# gewinnt Amtszeit #, obwohl # ablehnen: Deren Logs sind aktueller.',
-  '# appends nothing.': '# hängt nichts an.',
-  '# appends entry #.': '# hängt Eintrag # an.',
-  '# appends entries # to #.': '# hängt die Einträge # bis # an.',
+  '# asks for votes in term #, and all servers agree.': '# bittet in Amtszeit # um Stimmen, und alle stimmen zu.',
+  '# asks for votes in term #.': '# bittet in Amtszeit # um Stimmen.',
+  'Only # refuses: its log is more up to date.': 'Nur # lehnt ab: Sein Log ist aktueller.',
+  'Only # refuse: their logs are more up to date.': 'Nur # lehnen ab: Ihre Logs sind aktueller.',
+  '# wins and appends nothing.': '# gewinnt und hängt nichts an.',
+  '# wins and appends entry #.': '# gewinnt und hängt Eintrag # an.',
+  '# wins and appends entries #.': '# gewinnt und hängt die Einträge # an.',
+  '# wins and appends entries # to #.': '# gewinnt und hängt die Einträge # bis # an.',
   'It crashes before any other log changes.': 'Er stürzt ab, bevor sich ein anderes Log ändert.',
   'It crashes after # gets its whole log.': 'Er stürzt ab, nachdem # sein ganzes Log erhalten hat.',
   'It crashes after # get its whole log.': 'Er stürzt ab, nachdem # sein ganzes Log erhalten haben.',
