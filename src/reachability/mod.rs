@@ -89,12 +89,20 @@ pub(crate) fn decide(logs: &[Log]) -> Verdict {
                 return history::trace(search.tree(), &elections).map_or(Verdict::Undecided, Verdict::Reachable);
             }
             Outcome::Exhausted if rules == Rules::Generous => {
-                return Verdict::Unreachable(Obstacle::no_way(&terms));
+                return Verdict::Unreachable(no_way(&terms));
             }
             _ => {}
         }
     }
     Verdict::Undecided
+}
+
+/// The obstacle for logs that only the search has ruled out.
+fn no_way(surviving: &SurvivingTerms<'_>) -> Obstacle {
+    let text = "an exhaustive search finds no sequence of elections that leads to these logs. However the entries \
+                spread, either some term's winner lacks a majority or some log ends up different (§5.4.1)";
+    let server = surviving.terms.last().map_or(0, |latest| latest.holder);
+    Obstacle { kind: "no-way", node: node_at(server), text: text.to_string() }
 }
 
 /// The terms of a log, separated by spaces.

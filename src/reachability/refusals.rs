@@ -1,9 +1,11 @@
 //! Counts the servers that must have refused the winner of a term. This is the argument that a teacher would give, and
 //! it explains most logs that form a tree but are unreachable.
 
-use super::obstacle::Obstacle;
+use super::node_at;
+use super::obstacle::{Obstacle, describe, quote};
 use super::rules::{quorum, rank};
 use super::surviving_terms::{SurvivingTerm, SurvivingTerms, is_prefix};
+use crate::protocol::listed;
 
 /// A term whose winner can't have had a majority.
 pub(super) fn find_refused_winner(surviving: &SurvivingTerms<'_>) -> Option<Obstacle> {
@@ -34,7 +36,7 @@ fn count_refusals(
     });
     let servers = surviving.logs.len();
     let possible_votes = servers - finished.len() - better_branches.len();
-    (possible_votes < quorum(servers)).then(|| Obstacle::refused_winner(election, finished, &better_branches, servers))
+    (possible_votes < quorum(servers)).then(|| refused_winner(election, finished, &better_branches, servers))
 }
 
 /// Whether a server must have had this final log before `term`, because no leader from then on can have sent it.
@@ -56,4 +58,32 @@ fn is_complete_before(surviving: &SurvivingTerms<'_>, log: &[u64], term: u64) ->
     let refusals = branches.iter().filter(|branch| branch.last() > Some(&best_last_term)).count();
     let servers = surviving.logs.len();
     servers - refusals < quorum(servers)
+}
+
+/// The winner was refused by the `finished` servers, and by one further server for each of the `branches`.
+fn refused_winner(election: &SurvivingTerm<'_>, finished: &[usize], branches: &[&[u64]], servers: usize) -> Obstacle {
+    let term = election.term;
+    let winner_log = describe(election.winner_log);
+    let mut text = format!("nobody could have won term {term}. Its winner had {winner_log}, but ");
+
+    if !finished.is_empty() {
+        let names = listed(finished.iter().map(|&server| node_at(server)));
+        let logs = if finished.len() == 1 { "its final log" } else { "their final logs" };
+        text += &format!("{names} already had {logs}, which no later leader could have sent");
+    }
+    if !branches.is_empty() {
+        text += if finished.is_empty() { "" } else { ". Also, " };
+        let logs = listed(branches.iter().map(|branch| quote(branch)));
+        text += &if branches.len() == 1 {
+            format!("{logs} survives from before that term, so some server had it")
+        } else {
+            format!("{logs} survive from before that term, so each was on a different server")
+        };
+    }
+
+    let refusals = finished.len() + branches.len();
+    text += &format!(
+        ". So at least {refusals} of {servers} servers had a more up-to-date log and would have refused (§5.4.1)"
+    );
+    Obstacle { kind: "refused-winner", node: node_at(election.holder), text }
 }

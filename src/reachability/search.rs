@@ -134,16 +134,25 @@ impl Search {
 
         let is_term_free = next_surviving_term != Some(state.next_term);
         if is_term_free && state.extra_leaders_left > 0 {
-            let mut after = *state;
-            if self.rules != Rules::Generous {
-                after.next_term += 1;
-                after.extra_leaders_left -= 1;
-            } else if next_surviving_term == Some(state.next_term + 1) {
-                after.next_term += 1;
-            }
-            for log in members(state.all_logs()) {
-                self.try_leaders(&after, state.next_term, log, log)?;
-            }
+            self.try_extra_leaders(state, next_surviving_term)?;
+        }
+        Ok(())
+    }
+
+    /// Tries each leader of the next term, which leaves no surviving entry.
+    fn try_extra_leaders(&mut self, state: &State, next_surviving_term: Option<u64>) -> Result<(), Stop> {
+        let term = state.next_term;
+        let mut after = *state;
+        if self.rules == Rules::Generous {
+            // If another free term follows, the search stays in this one, which then stands for all of them.
+            let is_last_free_term = next_surviving_term == Some(term + 1);
+            after.next_term += u64::from(is_last_free_term);
+        } else {
+            after.next_term += 1;
+            after.extra_leaders_left -= 1;
+        }
+        for log in members(state.all_logs()) {
+            self.try_leaders(&after, term, log, log)?;
         }
         Ok(())
     }

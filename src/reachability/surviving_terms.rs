@@ -1,8 +1,8 @@
 //! What the logs reveal about the leaders of the terms in them, without any search.
 
-use super::Log;
-use super::obstacle::Obstacle;
+use super::obstacle::{Obstacle, describe};
 use super::rules::rank;
+use super::{Log, node_at};
 
 /// A term of which at least one entry is in the given logs.
 #[derive(Clone, Copy)]
@@ -29,7 +29,7 @@ impl<'a> SurvivingTerms<'a> {
                 let before = &log[..position];
                 let (previous_term, _) = rank(before);
                 if term < previous_term.max(1) {
-                    return Err(Obstacle::decreasing_term(server, position + 1));
+                    return Err(decreasing_term(server, position + 1));
                 }
                 if term == previous_term {
                     continue;
@@ -40,7 +40,7 @@ impl<'a> SurvivingTerms<'a> {
                     Err(place) => terms.insert(place, seen),
                     // Comparing the last entries is enough, because their term has passed this check too.
                     Ok(place) if rank(terms[place].winner_log) == rank(before) => {}
-                    Ok(place) => return Err(Obstacle::two_leaders(&terms[place], &seen)),
+                    Ok(place) => return Err(two_leaders(&terms[place], &seen)),
                 }
             }
         }
@@ -65,4 +65,22 @@ impl<'a> SurvivingTerms<'a> {
 /// For logs of one tree, in which equal entries have equal predecessors (Log Matching).
 pub(super) fn is_prefix(prefix: &[u64], log: &[u64]) -> bool {
     log.get(..prefix.len()).is_some_and(|start| start.last() == prefix.last())
+}
+
+fn decreasing_term(server: usize, index: usize) -> Obstacle {
+    let text = format!("the term decreases at entry {index} of {} (§5.3)", node_at(server));
+    Obstacle { kind: "decreasing-term", node: node_at(server), text }
+}
+
+fn two_leaders(first: &SurvivingTerm<'_>, second: &SurvivingTerm<'_>) -> Obstacle {
+    let text = format!(
+        "term {} had only one leader, which appended all its entries to one log. But they follow {} on {}, and {} \
+         on {} (Log Matching, §5.3)",
+        first.term,
+        describe(first.winner_log),
+        node_at(first.holder),
+        describe(second.winner_log),
+        node_at(second.holder),
+    );
+    Obstacle { kind: "two-leaders", node: node_at(second.holder), text }
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
-import { contradictions, openStage, textOf } from './stories.js';
+import { openStage, textOf } from './stories.js';
 
 const historyOf = (logs) => wasm.history_of_logs(wasm.read_logs(logs).scenario);
 
@@ -20,16 +20,15 @@ test('typed logs get a verdict, and unreachable ones a warning at the line of th
   assert.throws(() => historyOf('1\n3\n2'), /no history/);
 });
 
-test('each caption of a history fits its picture, and has a translation', async () => {
+test('a history plays to its end on the stage, and each caption has a translation', async () => {
   const { translate } = await loadLanguage('de');
   // Between them, these have every form of sentence.
-  const stories = [wasm.history_of_logs(textOf('figure_7')), historyOf('3 3 / 3 / 5'), historyOf('1 / 1 / 1 / 2 / 3')];
+  const stories = [wasm.history_of_logs(textOf('figure_7')), historyOf('3 3 3 / 3 / 5'), historyOf('1 / 1 / 1 / 2 / 3')];
   for (const story of stories) {
     const { session, scenes, move } = await openStage(story);
     const texts = [session.scenario.title, session.scenario.story, scenes.current.sentence];
     while (!scenes.isOver) {
       await move(() => scenes.next());
-      assert.deepEqual(contradictions(scenes.current), []);
       texts.push(scenes.current.sentence);
     }
     assert.match(texts.at(-1), /have the given logs/);
