@@ -5,10 +5,10 @@
 //!
 //! Servers ignore messages of earlier terms, so any run can be reordered to finish one term before the next begins. In
 //! each term, either nobody leads, or a server wins whose log is at least as up to date as those of a majority. It
-//! appends any number of entries, and each other server receives any prefix of its log (`rules.rs`). Any number of terms
-//! may follow the last one that the logs show.
+//! appends any number of entries, and each other server receives any prefix of its log (`rules.rs`). Any number of
+//! terms may follow the last one that the logs show.
 //!
-//! 1. `surviving_terms.rs` checks that the logs form a tree, which reveals the log with which each of their terms was won.
+//! 1. `surviving_terms.rs` checks that the logs form a tree, which reveals each term's winning log.
 //! 2. `refusals.rs` counts the servers that must have refused each of these winners.
 //! 3. `search.rs` looks for elections that lead to the logs, and `history.rs` turns them into a history. It also
 //!    searches under more generous rules than Raft's: if even these don't lead to the logs, nothing does.

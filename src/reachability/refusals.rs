@@ -64,7 +64,7 @@ fn is_complete_before(surviving: &SurvivingTerms<'_>, log: &[u64], term: u64) ->
 fn refused_winner(election: &SurvivingTerm<'_>, finished: &[usize], branches: &[&[u64]], servers: usize) -> Obstacle {
     let term = election.term;
     let winner_log = describe(election.winner_log);
-    let mut text = format!("nobody could have won term {term}. Its winner had {winner_log}, but ");
+    let mut text = format!("nobody could have won term {term}. Its winner would have had {winner_log}, but ");
 
     if !finished.is_empty() {
         let names = listed(finished.iter().map(|&server| node_at(server)));
@@ -75,15 +75,18 @@ fn refused_winner(election: &SurvivingTerm<'_>, finished: &[usize], branches: &[
         text += if finished.is_empty() { "" } else { ". Also, " };
         let logs = listed(branches.iter().map(|branch| quote(branch)));
         text += &if branches.len() == 1 {
-            format!("{logs} survives from before that term, so some server had it")
+            format!("the log {logs} survives from before that term, so some server had it")
         } else {
-            format!("{logs} survive from before that term, so each was on a different server")
+            format!(
+                "the logs {logs} survive from before that term. None is a prefix of another, so each was on a \
+                 different server"
+            )
         };
     }
 
     let refusals = finished.len() + branches.len();
     text += &format!(
-        ". So at least {refusals} of {servers} servers had a more up-to-date log and would have refused (§5.4.1)"
+        ". At least {refusals} of the {servers} servers were thus more up to date, and would have refused (§5.4.1)"
     );
     Obstacle { kind: "refused-winner", node: node_at(election.holder), text }
 }

@@ -95,16 +95,16 @@ fn each_obstacle_gives_its_reason() {
         (
             "1 1 1 / 1 1 2 2 2 / 1 1 3",
             3,
-            "nobody could have won term 3. Its winner had the log `1 1`, but `1 1 1` and `1 1 2 2 2` survive from \
-             before that term, so each was on a different server. So at least 2 of 3 servers had a more up-to-date \
-             log and would have refused (§5.4.1)",
+            "nobody could have won term 3. Its winner would have had the log `1 1`, but the logs `1 1 1` and \
+             `1 1 2 2 2` survive from before that term. None is a prefix of another, so each was on a different \
+             server. At least 2 of the 3 servers were thus more up to date, and would have refused (§5.4.1)",
         ),
         (
             "1 / 3 3 3 / 3 3 4 4 4 / 1",
             2,
-            "nobody could have won term 3. Its winner had an empty log, but n1 and n4 already had their final logs, \
-             which no later leader could have sent. So at least 2 of 4 servers had a more up-to-date log and would \
-             have refused (§5.4.1)",
+            "nobody could have won term 3. Its winner would have had an empty log, but n1 and n4 already had their \
+             final logs, which no later leader could have sent. At least 2 of the 4 servers were thus more up to \
+             date, and would have refused (§5.4.1)",
         ),
     ] {
         let obstacle = obstacle_of(logs);

@@ -69,6 +69,8 @@ test('typed logs start a paused run that can be asked about and shared', async (
   await expect(field).toHaveValue(LOGS);
   await button(dialog, 'How could this happen?').click();
   await expect(page.locator('.sentence')).toHaveText(/All logs start empty/);
+  await chooseInBar(page, 'Type logs…');
+  await expect(field).toHaveValue(LOGS);
 });
 
 test('Break it switches a rule off on typed logs, and offers them again after a search elsewhere', async ({ page }) => {

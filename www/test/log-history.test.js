@@ -23,8 +23,8 @@ test('typed logs get a verdict, and unreachable ones a warning at the line of th
 test('a history plays to its end on the stage, and each caption has a translation', async () => {
   const { translate } = await loadLanguage('de');
   // Between them, these have every form of sentence.
-  const stories = [wasm.history_of_logs(textOf('figure_7')), historyOf('3 3 3 / 3 / 5'), historyOf('1 / 1 / 1 / 2 / 3')];
-  for (const story of stories) {
+  const typed = ['3 3 3 / 3 / 5', '1 / 1 / 1 / 2 / 3', '1 1 / 1 / 1'];
+  for (const story of [wasm.history_of_logs(textOf('figure_7')), ...typed.map(historyOf)]) {
     const { session, scenes, move } = await openStage(story);
     const texts = [session.scenario.title, session.scenario.story, scenes.current.sentence];
     while (!scenes.isOver) {

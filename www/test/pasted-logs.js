@@ -51,6 +51,7 @@ export const READ = [
   ['(1) 1 1 2\n(2) 1 1\n(3) 1', THREE],
   ['1) S1: 1 1 2\n2) S2: 1 1\n3) S3: 1', THREE],
   ['a) 1 1 2\nb) 1 1\nc) 1', THREE],
+  ['S1: t1, t1, t2\nS2: T1 T1\nS3: t1', THREE],
   ['S1 → 1 1 2\nS2 -> 1 1\nS3 => 1', THREE],
   ['S1: 1 1 2 (leader)\nS2: 1 1 <- crashed\nS3: 1', THREE],
   ['S1: [1][1][2]\nS2: [1][1][ ]\nS3: [1][ ][ ]', THREE],

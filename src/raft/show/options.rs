@@ -85,7 +85,7 @@ pub const OPTIONS: &[ProtocolOption<Config>] = &[
     ProtocolOption {
         name: "extra_noops",
         label: "extra no-op entries",
-        sentence: "A new leader appends this many more empty entries. A script can use this to build logs without clients.",
+        sentence: "A new leader appends this many more empty entries. It lets a script build logs without clients.",
         section: "Raft §8",
         group: ELECTIONS,
         kind: Kind::Number,

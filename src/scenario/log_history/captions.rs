@@ -24,7 +24,7 @@ pub(crate) fn election(reign: &Reign) -> String {
 }
 
 pub(crate) fn replication(reign: &Reign) -> String {
-    let Reign { leader, receivers, logs, .. } = reign;
+    let Reign { leader, term, receivers, logs, .. } = reign;
     let last = logs[leader.index()].len();
     let entries = match reign.appended {
         0 => "nothing".to_string(),
@@ -33,15 +33,19 @@ pub(crate) fn replication(reign: &Reign) -> String {
         count => format!("entries {} to {last}", last + 1 - count),
     };
 
-    let has_whole_log = |follower: NodeId| logs[follower.index()].len() == last;
-    let names = listed(receivers.iter());
-    let get = receivers.verb("gets", "get");
-    let ending = if receivers.is_empty() {
-        "It crashes before any other log changes.".to_string()
-    } else if receivers.iter().all(has_whole_log) {
-        format!("It crashes after {names} {get} its whole log.")
-    } else {
-        format!("It crashes after {names} {get} a prefix of its log.")
+    let lengths: Vec<usize> = receivers.iter().map(|follower| logs[follower.index()].len()).collect();
+    let ending = match lengths[..] {
+        [] => "before any other log changes".to_string(),
+        [first, ..] => {
+            let part = if lengths.iter().any(|&length| length != first) {
+                "parts of its log".to_string()
+            } else if first == last {
+                "its whole log".to_string()
+            } else {
+                format!("its log up to entry {first}")
+            };
+            format!("after {} {} {part}", listed(receivers.iter()), receivers.verb("gets", "get"))
+        }
     };
-    format!("{leader} wins and appends {entries}. {ending}")
+    format!("{leader} wins term {term} and appends {entries}. It crashes {ending}.")
 }

@@ -19,8 +19,8 @@ const MAX_LINES: usize = 3_000;
 const TOO_LONG: &str = "this history is too long to play: try shorter logs or smaller terms";
 
 const TITLE: &str = "How these logs could come about";
-const STORY: &str = "This is one way in which Raft can reach the given logs, and there may be others. Only the terms of \
-    the entries matter, so the leaders append no-op entries.";
+const STORY: &str = "This is one way in which Raft can reach the given logs, and there may be others. Only the terms \
+    of the entries matter, so the leaders append no-op entries.";
 
 /// `reigns` must lead to `logs`. The error says why their story can't be played.
 pub(crate) fn write_story(logs: &[Log], reigns: &[Reign]) -> Result<Scenario, String> {

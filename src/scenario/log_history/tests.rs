@@ -41,11 +41,11 @@ fn a_story_has_two_scenes_for_each_leader() {
             "All logs start empty.",
             "Nobody wins terms 1 to 2, because n1's vote requests are lost.",
             "n1 asks for votes in term 3, and all servers agree.",
-            "n1 wins and appends entries 1 and 2. It crashes before any other log changes.",
+            "n1 wins term 3 and appends entries 1 and 2. It crashes before any other log changes.",
             "n1 restarts. n3 asks for votes in term 4. Only n1 refuses: its log is more up to date.",
-            "n3 wins and appends entry 1. It crashes before any other log changes.",
+            "n3 wins term 4 and appends entry 1. It crashes before any other log changes.",
             "n3 restarts. n1 asks for votes in term 5. Only n3 refuses: its log is more up to date.",
-            "n1 wins and appends nothing. It crashes after n2 gets a prefix of its log.",
+            "n1 wins term 5 and appends nothing. It crashes after n2 gets its log up to entry 1.",
             "n1 restarts. Now the servers have the given logs.",
         ]
     );

@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use super::pieces::Piece;
 use super::words::{
-    BLANKS, CLOSING, HEADINGS, OPENING, ROLES, SEPARATORS, has_digit, has_run_of_numbers, is_enclosing, is_one_of,
-    is_padding, numbers_in, words_in,
+    BLANKS, CLOSING, HEADINGS, OPENING, ROLES, SEPARATORS, has_digit, has_run_of_numbers, is_enclosing, is_number,
+    is_one_of, is_padding, numbers_in, words_in,
 };
 use crate::playground::settings::MAX_TERM;
 use crate::types::excerpt;
@@ -75,6 +75,13 @@ impl Row {
         }
         while words.last().is_some_and(|word| is_one_of(BLANKS, word)) {
             words.pop();
+        }
+
+        // The stage writes `t2` for term 2. Without a colon, the first such word could be the server's name.
+        if self.has_colon {
+            for word in &mut words {
+                *word = word.strip_prefix(['t', 'T']).filter(|rest| is_number(rest)).unwrap_or(word);
+            }
         }
 
         let has_several_cells = cells.iter().filter(|cell| has_digit(cell)).count() > 1;

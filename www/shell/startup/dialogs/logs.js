@@ -21,12 +21,20 @@ const MIN_ROWS = 5;
 const MAX_ROWS = 40;
 const MAX_LISTED_LINES = 20;
 
+/**
+ * The text whose history was opened last. During that story, the dialog returns to it instead of the current logs.
+ *
+ * @type {{ runId: number, text: string } | undefined}
+ */
+let lastAsked;
+
 class LogsDialog {
   #app;
   #language;
   #words;
   #onStart;
   #body;
+  /** @type {import('../../../core/session/typed-logs.js').CurrentLogs} */
   #initial;
   #text;
   #logs;
@@ -46,7 +54,7 @@ class LogsDialog {
     this.#language = language;
     this.#words = dialogTexts(language.tag).logs;
     this.#onStart = onStart;
-    this.#initial = writeCurrentLogs(app.session);
+    this.#initial = lastAsked?.runId === app.session.runId ? { text: lastAsked.text } : writeCurrentLogs(app.session);
     this.#text = this.#initial.text;
     this.#logs = app.session.wasm.read_logs(this.#text);
     this.#body = openDialog(host, this.#words.title, 'logs', () => clearTimeout(this.#checkTimer));
@@ -127,6 +135,7 @@ class LogsDialog {
       return this.#showRefusal(errorMessage(error));
     }
     if (!(await app.open('open', story, { isPaused: true }))) return this.#showRefusalOfApp();
+    lastAsked = { runId: app.session.runId, text: this.#text };
     closeDialog(this.#body);
     app.show('stage');
   };
