@@ -11,7 +11,7 @@ import { staticServer } from '../tools/shared/serve.mjs';
 import { IS_SMOKE } from './smoke.mjs';
 
 const LIMIT = 100;
-const COUNT = IS_SMOKE ? 20 : Number(process.argv[3] ?? 20_000);
+const COUNT = IS_SMOKE ? 20 : Number(process.argv[3] ?? 100_000);
 const CLUSTER_SIZES = [3, 4, 5, 5, 5, 7, 7];
 const MAX_TERM = 8;
 const MAX_ENTRIES = 12;
