@@ -14,7 +14,7 @@ use clap::Args;
 use crate::cli::read_time;
 use crate::cli::why_history::HistoryAnswer;
 use crate::host::output::Outputs;
-use crate::host::scenario_file::read_scenario;
+use crate::host::scenario_file::{read_scenario, read_settings};
 use crate::host::{limits, output};
 
 const EXAMPLES: &str = "\
@@ -113,7 +113,7 @@ impl Why {
             return Err(Refused("`history` is about the given logs at the start of the run: remove `--at`".into()));
         }
         let save = Outputs::new([&self.file]).optional(&self.save)?;
-        let answer = HistoryAnswer::new(&read_scenario(&self.file)?.settings);
+        let answer = HistoryAnswer::new(&read_settings(&self.file)?);
         if self.json {
             println!("{}", answer.to_json());
         } else {

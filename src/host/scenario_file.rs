@@ -5,6 +5,7 @@ use std::path::Path;
 
 use crate::host::{bug_runs, input, limits, output};
 use crate::playground::inferred_terms;
+use crate::playground::settings::Settings;
 use crate::playground::timeline::Moment;
 use crate::scenario::{self, Failure, Scenario};
 use crate::sim::Refused;
@@ -12,15 +13,20 @@ use crate::types::did_you_mean;
 
 /// Parses the text of a scenario file, and prints what looks like a mistake in it and which terms are inferred.
 pub(crate) fn parse(file: &str, text: &str) -> Result<Scenario, Refused> {
+    let scenario = parse_and_warn(file, text)?;
+    if let Some(inferred) = inferred_terms(&scenario.settings) {
+        output::report(format!("note: {}: {}", input::name(file), inferred.sentence));
+    }
+    Ok(scenario)
+}
+
+fn parse_and_warn(file: &str, text: &str) -> Result<Scenario, Refused> {
     let name = input::name(file);
     let (scenario, warnings) = Scenario::parse_with_warnings(text).or_else(|error| {
         input::check_kind(file, text, input::SCENARIO)?;
         Err(Refused(error.in_file(&name)))
     })?;
     warnings.iter().for_each(|warning| warn(warning.in_file(&name)));
-    if let Some(inferred) = inferred_terms(&scenario.settings) {
-        output::report(format!("note: {name}: {}", inferred.sentence));
-    }
     Ok(scenario)
 }
 
@@ -65,6 +71,13 @@ pub(crate) fn parse_file(file: &str) -> Result<Scenario, Refused> {
     let (text, warning) = read_with_warning(file)?;
     warning.iter().for_each(warn);
     parse(file, &text)
+}
+
+/// Reads a scenario that will not run, so the terms in which its nodes would start are not worth a note.
+pub(crate) fn read_settings(file: &str) -> Result<Settings, Refused> {
+    let (text, warning) = read_with_warning(file)?;
+    warning.iter().for_each(warn);
+    Ok(parse_and_warn(file, &text)?.settings)
 }
 
 /// The number in the file of the line that has failed. `index` is its place in the script, if it is a line.

@@ -38,7 +38,7 @@ pub(crate) fn replication(reign: &Reign) -> String {
         [] => "before any other log changes".to_string(),
         [first, ..] => {
             let part = if lengths.iter().any(|&length| length != first) {
-                "parts of its log".to_string()
+                "prefixes of its log".to_string()
             } else if first == last {
                 "its whole log".to_string()
             } else {

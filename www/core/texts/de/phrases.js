@@ -53,7 +53,7 @@ export const phrases = {
   'It crashes after # get its whole log.': 'Er stürzt ab, nachdem # sein ganzes Log erhalten haben.',
   'It crashes after # gets its log up to entry #.': 'Er stürzt ab, nachdem # sein Log bis Eintrag # erhalten hat.',
   'It crashes after # get its log up to entry #.': 'Er stürzt ab, nachdem # sein Log bis Eintrag # erhalten haben.',
-  'It crashes after # get parts of its log.': 'Er stürzt ab, nachdem # Teile seines Logs erhalten haben.',
+  'It crashes after # get prefixes of its log.': 'Er stürzt ab, nachdem # Präfixe seines Logs erhalten haben.',
   '# restarts.': '# startet neu.',
   'Now the servers have the given logs.': 'Jetzt haben die Server die vorgegebenen Logs.',
 
