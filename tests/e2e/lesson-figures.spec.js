@@ -185,7 +185,7 @@ test('a lesson opens on a figure that plays up to its first question, unless the
 
 test('a lesson ends with a link that switches its rule off', async ({ page }) => {
   await page.goto('/learn/de/figure-8.html');
-  const link = page.locator('.switches li a');
+  const link = page.locator('.switches li a').first();
   const name = await link.textContent();
   await link.click();
   await expect(page.getByRole('switch', { name })).not.toBeChecked();
