@@ -62,7 +62,9 @@ impl EventPrinter {
         for event in cluster.logged_events(self.last_event) {
             let line = &event.line;
             self.last_event = line.number;
-            if !self.all && line.event.weight == Weight::Detail {
+            // Programs can tell by the weight which events they get.
+            let is_shown = line.event.weight > Weight::Detail || (event.is_notable && !self.json);
+            if !self.all && !is_shown {
                 continue;
             }
             if self.json {

@@ -1,6 +1,6 @@
 //! The effects of one input: what a node wants done, in order.
 
-use super::{Breach, Durable, Protocol};
+use super::{Breach, Durable, Protocol, Remark};
 use crate::kv::{Outcome, Request};
 use crate::types::{ClientId, NodeId, Spread};
 
@@ -79,6 +79,10 @@ pub struct Effects<P: Protocol> {
     breach: Option<Breach>,
     /// That of the step before.
     last_breach: Option<Breach>,
+    /// The last remark of the step that is under way.
+    remark: Option<Box<Remark>>,
+    /// That of the step before.
+    last_remark: Option<Box<Remark>>,
 }
 
 impl<P: Protocol> Default for Effects<P> {
@@ -90,6 +94,8 @@ impl<P: Protocol> Default for Effects<P> {
             keep_rules: false,
             breach: None,
             last_breach: None,
+            remark: None,
+            last_remark: None,
         }
     }
 }
@@ -175,12 +181,28 @@ impl<P: Protocol> Effects<P> {
         self.last_breach
     }
 
-    /// Ends a step: replaces `rules` with those since the last call. Rules and breaches are kept from the first call
-    /// on.
+    /// Adds to the sentence of an event, and replaces an earlier remark of this step. `remark` runs only if somebody
+    /// observes the run.
+    pub(crate) fn remark(&mut self, remark: impl FnOnce() -> Option<Remark>) {
+        if self.keep_rules
+            && let Some(remark) = remark()
+        {
+            self.remark = Some(Box::new(remark));
+        }
+    }
+
+    /// The remark between the last two calls of [`Effects::take_rules`].
+    pub(crate) fn last_remark(&self) -> Option<&Remark> {
+        self.last_remark.as_deref()
+    }
+
+    /// Ends a step: replaces `rules` with those since the last call. Rules, breaches and remarks are kept from the
+    /// first call on.
     pub(crate) fn take_rules(&mut self, rules: &mut Vec<u64>) {
         rules.clear();
         std::mem::swap(&mut self.rules, rules);
         self.last_breach = self.breach.take();
+        self.last_remark = self.remark.take();
         self.keep_rules = true;
     }
 

@@ -41,6 +41,7 @@ mod invariant;
 mod mechanism;
 mod option;
 mod reason;
+mod remark;
 mod sentence;
 mod sizes;
 pub mod view;
@@ -59,6 +60,7 @@ pub use invariant::{ANY_CHANGE, CheckResult, Claim, Contradiction, Invariant, No
 pub use option::ProtocolOption;
 pub(crate) use reason::{Awaited, Delays, Point, Statement};
 pub use reason::{ClusterState, Explanation, Reason};
+pub(crate) use remark::{Reaction, Remark};
 pub(crate) use sentence::{NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence};
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};

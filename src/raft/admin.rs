@@ -46,8 +46,9 @@ impl Raft {
             }
             // Either command could help to elect a new leader while the old one still serves reads from its lease.
             AdminCommand::Campaign | AdminCommand::Forget if self.is_bound_by_lease(config) => Err(refusal!(
-                "bound-by-lease"(node),
-                "{node} recently heard from its leader, which may hold a lease: try again after an election timeout"
+                "bound-by-lease"(node, started = self.assumes_leader_contact),
+                "{node} {}recently heard from its leader, which may hold a lease: try again after an election timeout",
+                if self.assumes_leader_contact { "has just started and may have " } else { "" }
             )),
             AdminCommand::Compact if self.is_compacted() => Err(refusal!(
                 "nothing-to-compact"(node),

@@ -440,6 +440,7 @@ impl Raft {
             // A candidate that is not a member may not know of its removal.
             self.remember_non_members(NodeSet::EMPTY.with(from));
             if self.withholds_vote(config, from, request) {
+                out.remark(|| self.remark_on_withheld_vote(from, request));
                 return self.withhold_vote(from, request, out);
             }
         }
@@ -513,7 +514,10 @@ impl Raft {
             Timer::Election => self.campaign(config, CampaignReason::Timeout, out),
             Timer::Heartbeat => self.heartbeat(config, out),
             Timer::Retry => self.retry_vote_requests(config, out),
-            Timer::Quiet => self.heard_leader_recently = false,
+            Timer::Quiet => {
+                self.heard_leader_recently = false;
+                self.assumes_leader_contact = false;
+            }
             Timer::Quorum => self.check_quorum(config, out),
             Timer::Transfer => self.abort_transfer(config, out),
             Timer::LeaseA => self.end_lease(0, out),

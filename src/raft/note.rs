@@ -363,7 +363,7 @@ pub enum VoteRefusal {
         /// The voter's.
         ours: (Term, LogIndex),
     },
-    /// The node has recently heard from a leader.
+    /// The node has recently heard from a leader, or has just started and may have heard from one before.
     LeaderHeard,
     /// The node is the leader itself.
     IsLeader,

@@ -46,6 +46,8 @@ pub struct Raft {
     pub(super) is_hosted: bool,
     /// Whether this node heard from a leader within the minimum election timeout (dissertation, §4.2.3).
     pub(super) heard_leader_recently: bool,
+    /// Whether it only assumes that, because it has heard no leader since it started. This changes nothing but texts.
+    pub(super) assumes_leader_contact: bool,
     /// How many elections this node has started since it last heard from a leader or led itself.
     pub(super) election_attempts: u8,
     /// How many votes this node has refused because of priority since it last heard from a leader.
@@ -298,6 +300,7 @@ impl Raft {
             state_machine,
             is_hosted: false,
             heard_leader_recently: false,
+            assumes_leader_contact: false,
             election_attempts: 0,
             priority_refusals: 0,
             incoming_snapshot: None,
@@ -312,6 +315,7 @@ impl Raft {
         // withholds its vote for a while. Term 0 has no leader.
         if config.withhold_votes && node.term > Term::default() {
             node.record_leader_contact(config, out);
+            node.assumes_leader_contact = true;
         }
         node.reset_election_timer(config, out);
         node
@@ -438,6 +442,7 @@ impl Raft {
     pub(super) fn record_leader_contact(&mut self, config: &Config, out: Out<'_>) {
         if config.withhold_votes || config.pre_vote {
             self.heard_leader_recently = true;
+            self.assumes_leader_contact = false;
             out.arm(Timer::Quiet, Spread::exactly(config.election.min));
         }
     }
@@ -446,6 +451,7 @@ impl Raft {
     pub(super) fn forget_leader_contact(&mut self, out: Out<'_>) {
         if self.heard_leader_recently {
             self.heard_leader_recently = false;
+            self.assumes_leader_contact = false;
             out.disarm(Timer::Quiet);
         }
     }

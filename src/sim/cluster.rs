@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::protocol::{Breach, Durable, Effects, Protocol, Refusal, StepActivity, StepContext, TimerName};
+use crate::protocol::{Breach, Durable, Effects, Protocol, Refusal, Remark, StepActivity, StepContext, TimerName};
 use crate::rng::{Rng, StableHasher};
 use crate::sim::clients::ClientContext;
 use crate::sim::event::EventSummary;
@@ -330,6 +330,11 @@ impl<P: Protocol> Cluster<P> {
     /// See [`Effects::last_breach`].
     pub(crate) fn last_breach(&self) -> Option<Breach> {
         self.buffers.as_ref()?.effects.last_breach()
+    }
+
+    /// See [`Effects::last_remark`].
+    pub(crate) fn last_remark(&self) -> Option<&Remark> {
+        self.buffers.as_ref()?.effects.last_remark()
     }
 
     /// Saves memory before a copy of the cluster is kept, see [`Protocol::share`].

@@ -18,12 +18,15 @@
 // 5. If the fuzzer can't reach the event, give the reason in `EXCEPTIONS` in `tests/native/swarm_reach.rs`.
 // 6. Run `./build.sh test native unit`.
 //
+// An additional event would renumber the later ones, and links name events by their numbers. To say more about what a
+// node does in runs that are possible today, add a remark to an existing event (`src/protocol/remark.rs`).
+//
 // docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 
 use crate::kv::{Command, outcome_text};
 use crate::protocol::view::Weight::{self, Detail, Key, Story};
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark};
-use crate::protocol::{Answer, NodeName, Protocol, Sentence, impl_part, node_id, reason, sentence};
+use crate::protocol::{Answer, NodeName, Protocol, Reaction, Sentence, impl_part, node_id, reason, sentence};
 use crate::sim::{DiskOp, Flight, Links, LossReason, Payload, Rule, SEED, SimEvent, Step, StepEvent};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
 
@@ -66,6 +69,22 @@ impl<P: Protocol> StepEvent<P> {
             StepEvent::Lost(flight, why) => Some(describe_message(flight.id, flight.payload.kind(), Some(*why))),
         }
     }
+
+    /// If this event is the input to which a node reacts, its sentence with that reaction.
+    pub(crate) fn with_reaction(&self, reaction: &Reaction) -> Option<Sentence> {
+        match self {
+            StepEvent::Delivered(Flight { id, payload: Payload::Protocol(message), .. }) => {
+                Some(receipt_with_reaction(message.kind(), id.from, reaction))
+            }
+            StepEvent::Sim(event) => event.with_reaction(reaction),
+            _ => None,
+        }
+    }
+}
+
+fn receipt_with_reaction(message: &'static str, from: Process, reaction: &Reaction) -> Sentence {
+    sentence!("message-received"(message, from), "receives {message} from {from} and {why}")
+        .because(reaction.clause.clone())
 }
 
 impl SimEvent {
@@ -145,6 +164,21 @@ impl SimEvent {
             }
         };
         Some((who, Description { weight, section: "", landmark: self.landmark(), sentence: text }))
+    }
+
+    fn with_reaction(&self, reaction: &Reaction) -> Option<Sentence> {
+        // The name of a timer is left out, because the reaction says in the protocol's own words what it is for.
+        let sentence = match self {
+            SimEvent::TimerFired { timer, forced: false, .. } => sentence!("timer-fired"(timer), "{why}"),
+            SimEvent::TimerFired { timer, forced: true, .. } => {
+                sentence!("timer-triggered"(timer), "has its timer triggered by hand, so it {why}")
+            }
+            SimEvent::Restarted(node) if reaction.node == Some(*node) => {
+                sentence!("restarted"(), "restarts from its disk and {why}")
+            }
+            _ => return None,
+        };
+        Some(sentence.because(reaction.clause.clone()))
     }
 
     /// Whether it changes the conditions under which the cluster runs, to break it or to repair it. A story gives such

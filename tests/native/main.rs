@@ -52,6 +52,7 @@ mod scenario_errors;
 mod scenario_files;
 mod scenario_seeds;
 mod scenarios;
+mod schedule_texts;
 mod script_roles;
 mod session_renewal;
 mod shrink;

@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::EventData;
 use crate::check::Violation;
 use crate::protocol::view::{DescribeMessage, Description, EventText, Landmark, SlotRun, Weight};
-use crate::protocol::{NodeName, Protocol, Values, sentence};
+use crate::protocol::{NodeName, Protocol, Remark, Values, sentence};
 use crate::sim::{Cluster, FlightView, StepEvent};
 use crate::types::{MessageId, NodeId, Process, Span, Time};
 
@@ -51,6 +51,9 @@ pub struct LoggedEvent {
     /// Whether it changes the conditions under which the cluster runs. The loss of one message does not.
     #[serde(skip)]
     pub(crate) is_fault: bool,
+    /// Whether a schedule shows it even if it has the weight of a detail, because it tells a step of the protocol.
+    #[serde(skip)]
+    pub(crate) is_notable: bool,
     /// The kind and the values once more, for code that decides on them.
     #[serde(skip)]
     pub(crate) data: EventData,
@@ -63,6 +66,13 @@ impl LoggedEvent {
     }
 }
 
+/// See the fields of [`LoggedEvent`].
+#[derive(Clone, Copy, Debug, Default)]
+struct Marks {
+    is_fault: bool,
+    is_notable: bool,
+}
+
 /// An event in the log. It gets its text when it is read.
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
@@ -70,7 +80,7 @@ pub(super) struct Entry {
     at: Time,
     who: Option<Process>,
     event: Description,
-    is_fault: bool,
+    marks: Marks,
     /// Only for [`Entry::line`], which has to return a reference.
     line: OnceLock<Box<EventLine>>,
 }
@@ -80,7 +90,8 @@ impl Entry {
         let (kind, values, event) = self.event.write(name);
         let line = EventLine { number: self.number, at: self.at, who: self.who, event };
         let data = EventData::decode(kind, &values);
-        LoggedEvent { kind, values, line, is_fault: self.is_fault, data }
+        let Marks { is_fault, is_notable } = self.marks;
+        LoggedEvent { kind, values, line, is_fault, is_notable, data }
     }
 
     pub(super) fn line(&self, name: NodeName<'_>) -> &EventLine {
@@ -130,11 +141,20 @@ impl EventLog {
             self.story.clear();
             self.details.clear();
         }
+        let remark = cluster.last_remark();
         for event in cluster.events() {
             debug_assert_eq!(event.has_text(), event.describe(&|id| id.to_string()).is_some(), "{event:?}");
             if let Some((who, text)) = event.describe_with_kind(&|id| P::node_name(cluster.config(), id)) {
                 let is_fault = matches!(event, StepEvent::Sim(event) if event.is_fault());
-                self.push(cluster.now(), who, text, is_fault);
+                let mut marks = Marks { is_fault, is_notable: false };
+                let mut text = text.reworded(remark);
+                if let Some(Remark::Reaction(reaction)) = remark
+                    && let Some(sentence) = event.with_reaction(reaction)
+                {
+                    text.sentence = sentence;
+                    marks.is_notable = reaction.is_notable;
+                }
+                self.push(cluster.now(), who, text, marks);
             }
             if let StepEvent::Lost(flight, _) = event {
                 let loss = (cluster.now(), flight.view());
@@ -150,15 +170,14 @@ impl EventLog {
         let Violation { invariant, sentence, text, section, at, .. } = violation;
         let sentence = sentence!("violation"(invariant), "Broken: {} {}", sentence, text);
         let event = Description { weight: Weight::Key, section, landmark: Some(Landmark::Violation), sentence };
-        let is_fault = false;
-        self.push(*at, None, event, is_fault);
+        self.push(*at, None, event, Marks::default());
     }
 
-    fn push(&mut self, at: Time, who: Option<Process>, event: Description, is_fault: bool) {
+    fn push(&mut self, at: Time, who: Option<Process>, event: Description, marks: Marks) {
         self.count += 1;
         self.landmarks.extend(event.landmark);
         let lines = if event.weight == Weight::Detail { &mut self.details } else { &mut self.story };
-        lines.push_back(Entry { number: self.count, at, who, event, is_fault, line: OnceLock::new() });
+        lines.push_back(Entry { number: self.count, at, who, event, marks, line: OnceLock::new() });
         if lines.len() > KEPT_EVENTS && !self.keeps_single_step {
             lines.pop_front();
         }

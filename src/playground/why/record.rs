@@ -148,7 +148,7 @@ impl Record {
                     let is_link_cut = cluster.network().links.get(flight.id.from, flight.id.to).cut;
                     step.add_loss(flight.id, *why, is_link_cut);
                 }
-                StepEvent::Noted(node, note) => step.add_note(*node, note),
+                StepEvent::Noted(node, note) => step.add_note(*node, note, cluster.last_remark()),
                 StepEvent::Sim(SimEvent::Sent(id)) => {
                     let type_name = cluster.network().flight(*id).map_or("message", |flight| flight.payload.kind());
                     step.sent.push(SentMessage { id: *id, type_name });

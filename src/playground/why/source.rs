@@ -334,7 +334,7 @@ impl<P: Protocol> Trial for ObservedRun<P> {
             if let StepEvent::Noted(node, note) = event
                 && note.is_refusal()
             {
-                refusals.push((*node, note.describe_with_kind()));
+                refusals.push((*node, note.describe_with_kind().reworded(self.cluster().last_remark())));
             }
         }
         refusals

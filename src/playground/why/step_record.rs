@@ -6,7 +6,7 @@ use crate::playground::timeline::{ElectionReason, EventData, LoggedEvent, Refusa
 use crate::protocol::view::{
     AppliedRequest, DescribeNote, Description, Landmark, LeadAttempt, MessageKind, Slot, Weight,
 };
-use crate::protocol::{AdminCommand, Answer};
+use crate::protocol::{AdminCommand, Answer, Remark};
 use crate::sim::{LossReason, SimEvent};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
 
@@ -339,7 +339,7 @@ impl StepRecord {
     }
 
     /// Records what a node's protocol has reported: the rule it followed, and any request, election or refusal.
-    pub(super) fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote) {
+    pub(super) fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote, remark: Option<&Remark>) {
         let rule = note.rule();
         if let Some(text) = rule {
             let Description { weight, section, .. } = note.describe_with_kind();
@@ -348,7 +348,7 @@ impl StepRecord {
         self.applied.extend(note.applied_request().map(|applied| (node, applied)));
         self.lead_attempts.extend(note.lead_attempt().map(|attempt| (node, attempt)));
         if note.is_refusal() {
-            self.refusals.push(NodeRefusal { node, description: note.describe_with_kind(), rule });
+            self.refusals.push(NodeRefusal { node, description: note.describe_with_kind().reworded(remark), rule });
         }
     }
 

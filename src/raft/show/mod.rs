@@ -5,6 +5,7 @@ mod message_view;
 mod note_text;
 pub(super) mod options;
 mod reason_text;
+mod remarks;
 mod view;
 pub(super) mod vocabulary;
 pub(super) mod why;

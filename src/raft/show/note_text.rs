@@ -2,9 +2,9 @@
 
 use crate::kv::{Command, Read, schedule_text};
 use crate::protocol::view::{AppliedRequest, DescribeNote, Description, EventText, Landmark, LeadAttempt, Weight};
-use crate::protocol::{node_id, reason, sentence};
+use crate::protocol::{Sentence, node_id, reason, sentence};
 use crate::raft::{Applied, Note};
-use crate::types::LogIndex;
+use crate::types::{LogIndex, NodeId};
 
 impl DescribeNote for Note {
     fn describe(&self) -> EventText {
@@ -45,10 +45,7 @@ impl DescribeNote for Note {
             }
             Note::VoteRefused { candidate, why, pre } => {
                 let (section, why) = why.describe(*candidate);
-                let acts = if *pre { "would refuse" } else { "refuses" };
-                let text =
-                    sentence!("vote-refused"(candidate, pre), "{} to vote for {candidate}: {why}", acts).because(why);
-                (Story, section, text)
+                (Story, section, vote_refused(*candidate, *pre, why))
             }
             Note::VoteCounted { from, granted, votes, needed, old, pre } => {
                 let answer = match (granted, pre) {
@@ -411,6 +408,11 @@ impl DescribeNote for Note {
             _ => None,
         }
     }
+}
+
+pub(super) fn vote_refused(candidate: NodeId, pre: bool, why: Sentence) -> Sentence {
+    let acts = if pre { "would refuse" } else { "refuses" };
+    sentence!("vote-refused"(candidate, pre), "{} to vote for {candidate}: {why}", acts).because(why)
 }
 
 /// `entry 3`, `entries 3 to 5`.

@@ -73,7 +73,9 @@ impl VoteRefusal {
                 ("Raft §5.4.1", why)
             }
             VoteRefusal::LeaderHeard => {
-                ("dissertation §4.2.3", reason!("leader-heard"(), "it has recently heard from a leader"))
+                // The note does not say which. In a run that is observed, a remark does.
+                let why = reason!("leader-heard"(), "it has recently heard from a leader, or has just started");
+                ("dissertation §4.2.3", why)
             }
             VoteRefusal::IsLeader => ("dissertation §4.2.3", reason!("is-leader"(), "it is the leader itself")),
             VoteRefusal::LowerPriority { own, other } => {
@@ -92,7 +94,9 @@ impl VoteRefusal {
             VoteRefusal::LogBehind { .. } => {
                 "A node votes only for a candidate whose log is at least as up to date as its own: its last entry has a later term, or the same term and no lower index. So each new leader has all committed entries."
             }
-            VoteRefusal::LeaderHeard => "A node that recently heard from a leader does not help to replace it.",
+            VoteRefusal::LeaderHeard => {
+                "A node does not help to replace a leader that it has recently heard from, or may have heard from just before a restart."
+            }
             VoteRefusal::IsLeader => "A leader that withholds its vote helps no other node to replace it.",
             VoteRefusal::LowerPriority { .. } => {
                 "If two logs are equal, the node with the higher priority should lead."

@@ -22,7 +22,7 @@ fn a_refused_vote_has_a_reason_and_a_section() {
         (behind((0, 0), (1, 2)), "n2's log is empty", "Raft §5.4.1"),
         (behind((1, 1), (1, 2)), "n2's log is shorter (1 of 2 entries)", "Raft §5.4.1"),
         (behind((1, 9), (2, 2)), "n2's log ends in term 1, its own in term 2", "Raft §5.4.1"),
-        (VoteRefusal::LeaderHeard, "it has recently heard from a leader", "dissertation §4.2.3"),
+        (VoteRefusal::LeaderHeard, "it has recently heard from a leader, or has just started", "dissertation §4.2.3"),
         (VoteRefusal::IsLeader, "it is the leader itself", "dissertation §4.2.3"),
         (
             VoteRefusal::LowerPriority { own: 5, other: 3 },

@@ -8,7 +8,7 @@ use crate::playground::why::{
     Account, Diagnosis, ElectionTrigger, Facts, Finding, Quote, Run, Situation, StepIndex, StepRecord, VoteRefusal,
     kind,
 };
-use crate::protocol::Mechanism;
+use crate::protocol::{Mechanism, Value};
 use crate::types::NodeId;
 
 /// Quotes the refusals in the last step in which a node refused anything, each with its rule. For a refused vote, a
@@ -65,6 +65,12 @@ fn explain_refused_vote(
     let is_for_log = refusal.reason.is_about_log();
     if is_for_log {
         missed_entries::explain_first_missed_commit(run, account, candidate, index);
+    }
+
+    if refusal.event.values.get("started") == Some(&Value::Bool(true))
+        && let Some((restart, _)) = record.last_event_of(refusal.voter, kind!(Restarted), index)
+    {
+        cite::quote_step(run, account, restart);
     }
 
     if refusal.is_pre_vote {

@@ -125,8 +125,8 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         ),
         Mechanism::WithheldVotes => (
             "dissertation §4.2.3",
-            "With `withhold_votes`, a node that has just heard from its leader neither votes nor adopts a \
-             candidate's term.",
+            "With `withhold_votes`, a node that has just heard from its leader, or has just restarted, neither votes \
+             nor adopts a candidate's term.",
         ),
         // These are not particular to Raft.
         Mechanism::Retry | Mechanism::Repetition | Mechanism::OwnCopies => return None,

@@ -217,7 +217,7 @@ const MECHANISMS = {
     learner:
       'Ein Learner bekommt das Log, beginnt aber keine Wahl und zählt für keine Mehrheit, bis er ein Stimmrecht erhält.',
     'withheld-votes':
-      'Mit `withhold_votes` stimmt ein Server, der gerade von seinem Leader gehört hat, nicht ab und übernimmt auch nicht die Amtszeit des Kandidaten.',
+      'Mit `withhold_votes` stimmt ein Server, der gerade von seinem Leader gehört hat oder neu gestartet ist, nicht ab und übernimmt auch nicht die Amtszeit des Kandidaten.',
     'log-repair':
       'Nach einer Ablehnung geht ein Leader bis dorthin zurück, wo beide Logs übereinstimmen, und schickt alles ab dieser Stelle.',
   },

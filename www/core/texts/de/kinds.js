@@ -130,7 +130,10 @@ export const kinds = {
   'already-voted': ({ who, other }) =>
     `Er hat in dieser Amtszeit schon für ${who === other ? 'sich selbst' : '{other}'} gestimmt`,
   'old-term': '{candidate} hat in Amtszeit {term} gefragt, die vorbei ist',
-  'leader-heard': 'Er hat gerade noch einen Leader gehört',
+  'leader-heard': ({ started }) =>
+    started
+      ? 'Er ist gerade erst gestartet und hält seine Stimme einen Wahl-Timeout lang zurück, falls er vor einem Absturz eine Lease gestützt hat'
+      : 'Er hat gerade noch einen Leader gehört',
   'is-leader': 'Er ist selbst Leader',
   'lower-priority': 'Seine eigene Priorität ist höher',
   'vote-counted': (values) => `${vote(values)}, die er braucht.`,
@@ -234,7 +237,8 @@ export const kinds = {
   'already-leader': '{node} ist schon Leader',
   'not-follower': '{node} ist Leader',
   'no-leader-known': '{node} kennt keinen Leader',
-  'bound-by-lease': '{node} hat gerade noch seinen Leader gehört, der eine Lease haben kann',
+  'bound-by-lease': ({ started }) =>
+    `{node} ${started ? 'ist gerade erst gestartet und hat davor vielleicht' : 'hat gerade noch'} seinen Leader gehört, der eine Lease haben kann`,
   'nothing-to-compact': '{node} hat nichts Neues ausgeführt',
   'transfer-pending': '{node} übergibt gerade an {target}',
   'no-commit-in-term': '{node} hat noch keinen Eintrag aus Amtszeit {term} bestätigt',

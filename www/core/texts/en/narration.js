@@ -228,6 +228,7 @@ const REFUSALS = {
   'already-voted': ': it has voted for {other}',
   own: ': it has voted for itself',
   'leader-heard': ': it has just heard from a leader',
+  started: ': it has only just started',
   'is-leader': ', because it is the leader',
   'old-term': ', which asked in the old term {term}',
   'lower-priority': ', whose priority is lower',
@@ -298,8 +299,8 @@ export const narration = {
     isVoteNeeded(values)
       ? '{who} has {votes} of the {needed} new votes it needs, and {old_votes} of the {old_needed} old ones.'
       : undefined,
-  'vote-refused': ({ why, pre, isOwn }) =>
-    `{who} ${pre ? 'would not' : 'does not'} vote for {candidate}${REFUSALS[isOwn ? 'own' : `${why}`] ?? ''}.`,
+  'vote-refused': ({ why, pre, isOwn, started }) =>
+    `{who} ${pre ? 'would not' : 'does not'} vote for {candidate}${REFUSALS[isOwn ? 'own' : `${started ? 'started' : why}`] ?? ''}.`,
   won: ({ isAlone, isJoint }) =>
     isAlone
       ? '{who} needs no other server, so it leads term {term}.'

@@ -87,8 +87,8 @@ export const texts = {
       'Ein Server stimmt in einer Amtszeit nur für einen Kandidaten, also können nicht zwei Server dieselbe Amtszeit gewinnen.',
     'A node votes only for a candidate whose log is at least as up to date as its own: its last entry has a later term, or the same term and no lower index. So each new leader has all committed entries.':
       'Ein Server stimmt nur für einen Kandidaten, dessen Log mindestens so aktuell ist wie sein eigenes: Der letzte Eintrag hat eine spätere Amtszeit, oder dieselbe und keinen kleineren Index. So hat jeder neue Leader alle bestätigten Einträge.',
-    'A node that recently heard from a leader does not help to replace it.':
-      'Ein Server, der gerade von einem Leader gehört hat, hilft nicht, ihn abzulösen.',
+    'A node does not help to replace a leader that it has recently heard from, or may have heard from just before a restart.':
+      'Ein Server hilft nicht, einen Leader abzulösen, von dem er gerade gehört hat oder kurz vor einem Neustart gehört haben könnte.',
     'A leader that withholds its vote helps no other node to replace it.':
       'Ein Leader, der seine Stimme zurückhält, hilft keinem anderen Server, ihn abzulösen.',
     'If two logs are equal, the node with the higher priority should lead.':

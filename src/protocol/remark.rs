@@ -1,0 +1,48 @@
+//! What a node adds to the sentence of an event.
+//!
+//! Links name events by their numbers, so a protocol that has been released cannot report further events, and its notes
+//! cannot get further fields. A remark says more in an event that exists anyway. It never affects the run, and only
+//! runs that somebody observes have any.
+
+use crate::protocol::Sentence;
+use crate::protocol::view::Description;
+use crate::types::NodeId;
+
+/// An addition to one event of a step.
+#[derive(Clone, Debug)]
+pub(crate) enum Remark {
+    /// What the node does about a message, a timer or its restart.
+    Reaction(Reaction),
+    /// A more exact sentence for the node's note of the same kind.
+    Rewording(Sentence),
+}
+
+/// What a node does about an input.
+#[derive(Clone, Debug)]
+pub(crate) struct Reaction {
+    /// The node, where a step can concern several.
+    pub node: Option<NodeId>,
+    /// A `reason!` that continues after the name of the node: `ignores it: term 2 has passed`.
+    pub clause: Sentence,
+    /// Whether it is a step of the protocol that a schedule must show, even without the details.
+    pub is_notable: bool,
+}
+
+impl Remark {
+    /// A reaction that is a mere detail, such as ignoring a message.
+    pub(crate) fn detail(clause: Sentence) -> Remark {
+        Remark::Reaction(Reaction { node: None, clause, is_notable: false })
+    }
+}
+
+impl Description {
+    /// This description of a note, with the sentence of the remark if that rewords it.
+    pub(crate) fn reworded(self, remark: Option<&Remark>) -> Description {
+        match remark {
+            Some(Remark::Rewording(sentence)) if sentence.kind() == self.sentence.kind() => {
+                Description { sentence: sentence.clone(), ..self }
+            }
+            _ => self,
+        }
+    }
+}
