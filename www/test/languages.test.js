@@ -96,6 +96,7 @@ test('the cause that an experiment has found is worded from its faults', async (
   const crash = (node, at, sustains = false) => ({ kind: 'crashes', values: { node, at, sustains } });
   const isolation = { kind: 'event', values: { event: 'isolated', node: 'n2', at: '250.4ms', sustains: false } };
   const result = { agreed: 4, failing: 4, schedules: 5, why: 'leads-at', node: 'n3', at: '2s' };
+  const repair = { place: 'first', lasts: true, steps: 'restart n1', why: 'takes-lead', after: '1s' };
   const word = (kind, values, faults, others = []) =>
     translate('English.', [{ kind, values: { ...result, ...values }, experiment: { faults, other_faults: others } }]);
 
@@ -104,9 +105,9 @@ test('the cause that an experiment has found is worded from its faults', async (
     'Die Ursachen sind das Abschneiden von n2 bei 250ms sowie die Abstürze von n1 und n4 bei 1s.',
   );
   assert.equal(
-    word('cause-undone', { place: 'first', lasts: true, steps: 'restart n1' }, [crash('n1', '1s', true)], [isolation]),
+    word('cause-undone', repair, [crash('n1', '1s', true)], [isolation]),
     'Der Absturz von n1 bei 1s hält diesen Zustand aufrecht. Am Anfang stand das Abschneiden von n2 bei 250ms. ' +
-      'Nach `restart n1` ist n3 bei 2s Leader.',
+      'Wenn du jetzt `restart n1` ausführen würdest, wäre n3 1s später stabiler Leader.',
   );
   assert.equal(
     word('cause-replayed', { place: 'first', delays_commit: true }, [crash('n1', '1s', true)], [isolation]),
@@ -114,7 +115,7 @@ test('the cause that an experiment has found is worded from its faults', async (
   );
   assert.equal(
     word('cause-replayed', { place: 'further', steps: 'crash n1' }, [crash('n1', '1s')]),
-    'In einer Wiederholung ohne `crash n1` ist n3 bei 2s Leader; das macht in 4 von 5 Abläufen den Unterschied.',
+    'Ohne `crash n1` wäre n3 bei 2s Leader gewesen; das macht in 4 von 5 Abläufen den Unterschied.',
   );
 });
 

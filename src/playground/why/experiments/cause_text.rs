@@ -143,11 +143,11 @@ pub(super) fn causes_sentence(first: &TestedCause, naming: &NamedFaults, place: 
     let repair = repair_steps(&first.faults);
     let steps = repair.join(", ");
     let how = if repair.len() > MAX_LISTED {
-        "Once that is repaired,".to_string()
+        "If you repaired that now,".to_string()
     } else if suffices {
-        format!("It is enough to run {}: then", quoted(&repair))
+        format!("It would be enough to use {} now:", quoted(&repair))
     } else {
-        format!("After {},", quoted(&repair))
+        format!("If you used {} now,", quoted(&repair))
     };
     claim!(
         "cause-undone"(
@@ -168,8 +168,8 @@ pub(super) fn causes_sentence(first: &TestedCause, naming: &NamedFaults, place: 
     )
 }
 
-/// Reports the experiment of a cause that an earlier sentence has named: "After `restart n2`, n1 becomes a stable
-/// leader." The two claims for a replay differ only in the value `undone`.
+/// Reports the experiment of a cause that an earlier sentence has named: "If you used `restart n2` now, n1 would become
+/// a stable leader." The two claims for a replay differ only in the value `undone`.
 pub(super) fn further_cause_sentence(cause: &TestedCause, place: Place) -> Sentence {
     let Evidence { agreed, failing, is_replay, .. } = cause.evidence;
     // Whether the replay also leaves out the end of the script, from `cutoff_step` on.
@@ -253,19 +253,19 @@ pub(super) fn agreement_sentence(cause: &TestedCause) -> Sentence {
     }
 }
 
-/// What the experiment of a cause changes: "After `restart n2`", or "In a replay without `crash n2`".
+/// What the experiment of a cause changes: "If you used `restart n2` now", or "Without `crash n2`".
 fn change_phrase(cause: &TestedCause) -> String {
     let steps = quoted(&changed_steps(cause));
     if !cause.evidence.is_replay {
-        return format!("After {steps}");
+        return format!("If you used {steps} now");
     }
     let later_steps = match cutoff_of(cause) {
         Some((step, at)) => format!(" (and without `{step}` at {at} or any later step)"),
         None => String::new(),
     };
     match repaired_at(cause) {
-        Some(undone) => format!("In a replay without {steps} from {} on{later_steps}", rounded_time(undone)),
-        None => format!("In a replay without {steps}{later_steps}"),
+        Some(undone) => format!("Without {steps} from {} on{later_steps}", rounded_time(undone)),
+        None => format!("Without {steps}{later_steps}"),
     }
 }
 
@@ -306,20 +306,20 @@ pub(super) fn advice_sentence(Advice { remedy, evidence }: &Advice, place: Place
         Remedy::Option { name, value } if place == Place::Further => claim!(
             "option-helps"(option = name, value, replayed, agreed, failing, schedules, place = place.word()),
             "`set {option} {value}` {}.",
-            if replayed { "would have helped" } else { "helps, too" }
+            if replayed { "would have helped" } else { "would help, too" }
         ),
         Remedy::Option { name, value } => claim!(
             "option-helps"(option = name, value, replayed, agreed, failing, schedules, place = place.word()),
-            "Changing an option helps: {} `set {option} {value}`, {why}.",
-            if replayed { "in a replay with" } else { "after" }
+            "Changing an option would {}: with `set {option} {value}`, {why}.",
+            if replayed { "have helped" } else { "help" }
         ),
         Remedy::Add { leader, node } => claim!(
             "add-helps"(node, leader, agreed, failing, schedules),
-            "Adding it helps: after `tell {leader} add {node}`, {why}."
+            "Adding it would help: if you used `tell {leader} add {node}` now, {why}."
         ),
         Remedy::Rejoin { leader, node } => claim!(
             "repair"(node, leader, agreed, failing, schedules),
-            "To repair it, use `tell {leader} remove {node}` and, after a second, `tell {leader} add {node}`: {why}."
+            "If you used `tell {leader} remove {node}` now and `tell {leader} add {node}` after a second, {why}."
         ),
     }
 }

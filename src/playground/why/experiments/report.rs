@@ -268,7 +268,7 @@ impl Report<'_> {
     fn add_passing(&mut self, agreed: u64, example: &TrialRun) {
         let schedules = SCHEDULES;
         let share = if agreed < schedules { format!(" (in {agreed} of {schedules} schedules)") } else { String::new() };
-        let sentence = claim!("passes"(agreed, schedules), "In an unchanged copy of the run, {why}{}.", share);
+        let sentence = claim!("passes"(agreed, schedules), "If you changed nothing, {why}{}.", share);
         self.results.details.extend(self.claim_with_result(sentence, example, false));
     }
 

@@ -1,5 +1,8 @@
 //! Words how a copy has ended, as the clause for the `{why}` of a claim.
 //!
+//! None of this has happened in the run, so each clause is conditional: "would" for a copy that goes on from the
+//! present, and "would have" for a replay.
+//!
 //! The `reason!` macro takes a kind with named values, which are part of the JSON output, and then the English text.
 
 use super::goal::{Demand, Goal, GoodState, Leadership, Success};
@@ -25,22 +28,22 @@ pub(super) fn describe_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>)
             let fixed = !run.has_epochs();
             reason!(
                 "takes-lead"(node, after = rounded(elected.since(now)), held, fixed),
-                "{node} {} {}",
-                if fixed { "is back in charge" } else { "becomes a stable leader" },
+                "{node} would {} {}",
+                if fixed { "be back in charge" } else { "become a stable leader" },
                 how_soon(elected, now)
             )
         }
         (&Success::Leads { node, elected: None }, _) => {
             let after = rounded(trial.moment().at.since(now));
-            reason!("keeps-lead"(node, after), "{node} still leads {after} later")
+            reason!("keeps-lead"(node, after), "{node} would still lead {after} later")
         }
         (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) if is_replay => {
-            reason!("catches-up-at"(node, slot, at), "{node} keeps up from {} on", rounded_time(at))
+            reason!("catches-up-at"(node, slot, at), "{node} would have kept up from {} on", rounded_time(at))
         }
         (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) => {
             reason!(
                 "catches-up-later"(node, slot, after = rounded(at.since(now))),
-                "{node} catches up {}",
+                "{node} would catch up {}",
                 how_soon(at, now)
             )
         }
@@ -48,10 +51,15 @@ pub(super) fn describe_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>)
             describe_good_state(state, leader, at, is_replay)
         }
         (&Success::Committed { slot, at }, Goal::Commits(entry)) => {
-            reason!("committed-at"(slot, term = entry.epoch, at), "the entry is committed at {}", rounded_time(at))
+            reason!(
+                "committed-at"(slot, term = entry.epoch, at),
+                "the entry would {} committed at {}",
+                if is_replay { "have been" } else { "be" },
+                rounded_time(at)
+            )
         }
         (Success::Answered(request), Goal::Request { demand, .. }) => describe_answer(request, demand, is_replay, now)?,
-        _ => reason!("nothing-broken"(at = trial.moment().at), "no guarantee is broken up to {at}"),
+        _ => reason!("nothing-broken"(at = trial.moment().at), "no guarantee would have been broken up to {at}"),
     })
 }
 
@@ -59,14 +67,18 @@ pub(super) fn describe_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>)
 /// can have held long before it was watched.
 fn describe_good_state(state: GoodState, leader: NodeId, at: Time, replayed: bool) -> Sentence {
     let when = if replayed { format!("at {}", rounded_time(at)) } else { format!("from {} on", rounded_time(at)) };
+    let (lead, follow) =
+        if replayed { ("have led", "have followed the leader") } else { ("lead", "follow the leader") };
     match state {
         GoodState::Follows(node) => reason!(
             "follows-from"(node, leader, at, replayed),
-            "{node} {} {}",
-            if node == leader { "leads" } else { "follows the leader" },
+            "{node} would {} {}",
+            if node == leader { lead } else { follow },
             when
         ),
-        GoodState::OneLeader => reason!("leads-alone"(node = leader, at, replayed), "only {node} leads {}", when),
+        GoodState::OneLeader => {
+            reason!("leads-alone"(node = leader, at, replayed), "only {node} would {} {}", lead, when)
+        }
     }
 }
 
@@ -80,11 +92,17 @@ fn describe_replayed_leadership(trial: &TrialRun, goal: Leadership, node: NodeId
     let since = elected.or((trial.start_steps == 0).then_some(Time::START));
     let end = trial.moment().at;
     match (goal, since) {
-        (Leadership::Exists, _) => reason!("leads-at"(node, at = trial.deadline), "{node} leads at this point"),
-        (_, None) => reason!("leads-at"(node, at = end), "{node} still leads at {}", rounded_time(end)),
+        (Leadership::Exists, _) => {
+            reason!("leads-at"(node, at = trial.deadline), "{node} would have been in charge by now")
+        }
+        (_, None) => reason!(
+            "leads-at"(node, at = end),
+            "{node} would have stayed in charge until at least {}",
+            rounded_time(end)
+        ),
         (_, Some(since)) => reason!(
             "leads-throughout"(node, since, at = end),
-            "{node} leads from {} to {}",
+            "{node} would have led from {} until at least {}",
             rounded_time(since),
             rounded_time(end)
         ),
@@ -100,36 +118,38 @@ fn describe_answer(request: &LoggedRequest, demand: Demand, is_replay: bool, now
     let after = rounded(at.since(now));
     let took = rounded(request.duration()?);
     Some(match demand {
-        Demand::Service { .. } => {
-            reason!("write-answered"(client, seq, command, after), "a new write by {client} is answered {after} later")
-        }
+        Demand::Service { .. } => reason!(
+            "write-answered"(client, seq, command, after),
+            "a new write by {client} would {} answered {after} later",
+            if is_replay { "have been" } else { "be" }
+        ),
         _ if !is_replay => {
-            reason!("answered-later"(client, seq, command, after), "{client} gets its answer {after} later")
+            reason!("answered-later"(client, seq, command, after), "{client} would get its answer {after} later")
         }
         Demand::Result => {
             reason!(
                 "answered-at"(client, seq, command, at, succeeds = false),
-                "{client} gets its answer at {}",
+                "{client} would have had its answer at {}",
                 rounded_time(at)
             )
         }
         Demand::Success => {
             reason!(
                 "answered-at"(client, seq, command, at, succeeds = true),
-                "{client}'s request succeeds at {}",
+                "{client}'s request would have succeeded at {}",
                 rounded_time(at)
             )
         }
         Demand::Prompt(_) => {
-            reason!("answered-promptly"(client, seq, command, at, took), "{client} gets its answer in {took}")
+            reason!("answered-promptly"(client, seq, command, at, took), "{client} would have had its answer in {took}")
         }
         Demand::Sooner(_) => {
-            reason!("answered-sooner"(client, seq, command, at, took), "{client} waits only {took}")
+            reason!("answered-sooner"(client, seq, command, at, took), "{client} would have waited only {took}")
         }
         Demand::Fresh { .. } => reason!(
             "read-fresh"(client, seq, command, at, outcome = outcome_text(outcome), exists = outcome.is_ok()),
-            "{client}'s `{command}` {}",
-            if outcome.is_ok() { format!("returns {}", outcome_text(outcome)) } else { "finds no value".to_string() }
+            "{client}'s `{command}` would have {}",
+            if outcome.is_ok() { format!("returned {}", outcome_text(outcome)) } else { "found no value".to_string() }
         ),
     })
 }

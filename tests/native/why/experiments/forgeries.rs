@@ -249,3 +249,30 @@ fn the_judge_rejects_an_answer_that_proves_before_it_explains() {
     crashes.assert_rejected(Check::CausesTogether, |answer| answer.details_from = answer.claims.len());
     crashes.assert_rejected(Check::Coherent, |answer| cause(answer).text += " after ``");
 }
+
+#[test]
+fn the_judge_rejects_a_result_that_reads_as_if_it_had_happened() {
+    let crashes = two_crashes();
+    for words in ["becomes", "would have become"] {
+        crashes.assert_rejected(Check::Conditional, |answer| {
+            cause(answer).text = cause(answer).text.replace("would become", words);
+        });
+    }
+}
+
+fn of_kind<'a>(answer: &'a mut Explained, kind: &str) -> &'a mut Claim {
+    answer.claims.iter_mut().find(|claim| claim.kind == kind).expect(kind)
+}
+
+#[test]
+fn the_judge_rejects_a_report_about_another_search() {
+    let election = Specimen::new("", "0 timeout n1; 3000 timeout n2; 3400", "changes");
+    let mut later = Specimen::new("", "20 timeout n1; 3000 timeout n2; 3400", "changes");
+    let agreement = of_kind(&mut later.answer, "schedules-agree").clone();
+    election.assert_rejected(Check::Counts, |answer| *of_kind(answer, "schedules-agree") = agreement);
+
+    let strangers = "given.n1.members=n2 given.n2.members=n3 given.n3.members=n1";
+    let mut without_fault = super::end_of(strangers, "at 1s").explain("leader").expect("an answer");
+    let nothing_to_undo = of_kind(&mut without_fault, "no-cause").clone();
+    two_crashes().assert_rejected(Check::SearchReport, |answer| answer.claims.push(nothing_to_undo));
+}

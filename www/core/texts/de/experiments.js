@@ -156,6 +156,8 @@ const namesCauses = (/** @type {Values} */ { place }) => place === 'main' || pla
 const stepsOf = (/** @type {Values} */ { steps }) => String(steps).split(', ');
 const quoteSteps = (/** @type {Values} */ values) => listed(stepsOf(values).map((step) => `\`${step}\``));
 
+const ifYouUsed = (/** @type {string} */ steps) => `Wenn du jetzt ${steps} ausführen würdest,`;
+
 /**
  * @param {Values} values
  * @param {boolean} isReplay
@@ -165,7 +167,7 @@ function reportExperiment(values, isReplay) {
   const since = undone === undefined ? '' : ` ab ${rounded(undone)}`;
   const laterSteps = frozen ? ' (und ohne `{cutoff_step}` bei {cutoff} und alle späteren Schritte)' : '';
   const steps = quoteSteps(values);
-  const change = isReplay ? `In einer Wiederholung ohne ${steps}${since}${laterSteps}` : `Nach ${steps}`;
+  const change = isReplay ? `Ohne ${steps}${since}${laterSteps}` : ifYouUsed(steps);
   const share = agreed === schedules ? '' : '; das macht in {agreed} von {schedules} Abläufen den Unterschied';
   return `${change} {why}${share}.`;
 }
@@ -174,16 +176,17 @@ function reportExperiment(values, isReplay) {
 function undoneCause(values) {
   if (!namesCauses(values)) return reportExperiment(values, false);
   const causes = nameCauses(values);
-  if (stepsOf(values).length > MAX_LISTED) return `${causes} Nach der Reparatur {why}.`;
+  if (stepsOf(values).length > MAX_LISTED) return `${causes} Wenn du das jetzt reparieren würdest, {why}.`;
   const steps = quoteSteps(values);
-  return values.suffices ? `${causes} Es genügt, ${steps} auszuführen: Dann {why}.` : `${causes} Nach ${steps} {why}.`;
+  const change = values.suffices ? `Es würde genügen, jetzt ${steps} auszuführen: Dann` : ifYouUsed(steps);
+  return `${causes} ${change} {why}.`;
 }
 
 /** @param {Values} values */
 function helpfulOption({ place, replayed }) {
   if (place === 'further')
-    return replayed ? '`set {option} {value}` hätte geholfen.' : 'Auch `set {option} {value}` hilft.';
-  return `Eine Option hilft: ${replayed ? 'In einer Wiederholung mit' : 'Nach'} \`set {option} {value}\` {why}.`;
+    return replayed ? '`set {option} {value}` hätte geholfen.' : 'Auch `set {option} {value}` würde helfen.';
+  return `Eine Option ${replayed ? 'hätte geholfen' : 'würde helfen'}: Mit \`set {option} {value}\` {why}.`;
 }
 
 /** @param {Values} values */
@@ -203,13 +206,12 @@ export const experimentClaims = {
   'cause-undone': undoneCause,
   'cause-replayed': (values) => (namesCauses(values) ? nameCauses(values) : reportExperiment(values, true)),
   'option-helps': helpfulOption,
-  'add-helps': 'Es hilft, ihn aufzunehmen: Nach `tell {leader} add {node}` {why}.',
-  repair:
-    'Eine Reparatur hilft: Nach `tell {leader} remove {node}` und, eine Sekunde später, `tell {leader} add {node}` {why}.',
+  'add-helps': `Es würde helfen, ihn aufzunehmen: ${ifYouUsed('`tell {leader} add {node}`')} {why}.`,
+  repair: `${ifYouUsed('`tell {leader} remove {node}` und eine Sekunde später `tell {leader} add {node}`')} {why}.`,
   'write-lost': ({ exists }) =>
     `\`{command}\` von {client} wurde bestätigt, aber wer den Schlüssel jetzt läse, sähe das nicht und fände ${exists ? 'den Wert {outcome}' : 'keinen Wert'}.`,
   passes: ({ agreed, schedules }) =>
-    `In einer Kopie, die unverändert weiterläuft, {why}${agreed === schedules ? '' : ' (in {agreed} von {schedules} Abläufen)'}.`,
+    `Wenn du nichts ändern würdest, {why}${agreed === schedules ? '' : ' (in {agreed} von {schedules} Abläufen)'}.`,
   'schedules-agree': (values) => reportExperiment(values, values.omitted === true),
   'no-cause': noCause,
   'budget-spent': 'Nicht alle Experimente haben in das Budget von {steps} Schritten gepasst.',

@@ -87,30 +87,33 @@ export const kinds = {
   down: ', denn {to} ist abgestürzt',
   'invalid-message': '{who} ignoriert eine ungültige Nachricht von {from}.',
 
-  // The results of experiments. Each follows words such as „Nach `heal`“, so its verb comes first.
-  'answered-later': 'bekommt {client} {after} später seine Antwort',
+  // The results of experiments. Each follows a condition, such as „Ohne `crash n1`“, so its verb comes first.
+  'answered-later': 'bekäme {client} {after} später seine Antwort',
   'answered-at': ({ at, succeeds }) =>
-    `bekommt {client} bei ${rounded(at)} ${succeeds ? 'eine erfolgreiche Antwort' : 'seine Antwort'}`,
-  'answered-promptly': 'bekommt {client} seine Antwort nach {took}',
-  'answered-sooner': 'wartet {client} nur {took}',
-  'read-fresh': ({ exists }) => `findet {client} mit \`{command}\` ${exists ? 'den Wert {outcome}' : 'keinen Wert'}`,
-  'write-answered': 'wird eine neue Schreibanfrage von {client} {after} später beantwortet',
-  'catches-up-later': ({ after }) => `hat {node} ${after === '0ms' ? 'sofort' : '{after} später'} aufgeholt`,
-  'catches-up-at': ({ at }) => `hält {node} ab ${rounded(at)} Schritt`,
+    `hätte {client} bei ${rounded(at)} ${succeeds ? 'eine erfolgreiche Antwort' : 'seine Antwort'} bekommen`,
+  'answered-promptly': 'hätte {client} seine Antwort nach {took} bekommen',
+  'answered-sooner': 'hätte {client} nur {took} gewartet',
+  'read-fresh': ({ exists }) =>
+    `hätte {client} mit \`{command}\` ${exists ? 'den Wert {outcome}' : 'keinen Wert'} gefunden`,
+  'write-answered': 'wäre eine neue Schreibanfrage von {client} {after} später beantwortet',
+  'catches-up-later': ({ after }) => `würde {node} ${after === '0ms' ? 'sofort' : '{after} später'} aufholen`,
+  'catches-up-at': ({ at }) => `hätte {node} ab ${rounded(at)} Schritt gehalten`,
   'takes-lead': ({ after, fixed }) => {
     const when = after === '0ms' ? 'sofort' : '{after} später';
-    return fixed ? `ist {node} ${when} wieder im Dienst` : `wird {node} ${when} stabiler Leader`;
+    return `wäre {node} ${when} ${fixed ? 'wieder im Dienst' : 'stabiler Leader'}`;
   },
-  'keeps-lead': 'ist {node} {after} später noch Leader',
-  'leads-throughout': ({ since, at }) => `ist {node} von ${rounded(since)} bis ${rounded(at)} Leader`,
-  'leads-at': ({ at }) => `ist {node} bei ${rounded(at)} Leader`,
-  'leads-alone': ({ at, replayed }) => `ist ${replayed ? 'bei' : 'ab'} ${rounded(at)} nur {node} Leader`,
+  'keeps-lead': 'wäre {node} {after} später noch Leader',
+  'leads-throughout': ({ since, at }) =>
+    `wäre {node} von ${rounded(since)} bis mindestens ${rounded(at)} Leader gewesen`,
+  'leads-at': ({ at }) => `wäre {node} bei ${rounded(at)} Leader gewesen`,
+  'leads-alone': ({ at, replayed }) =>
+    `wäre ${replayed ? 'bei' : 'ab'} ${rounded(at)} nur {node} Leader${replayed ? ' gewesen' : ''}`,
   'follows-from': ({ node, leader, at, replayed }) => {
-    const when = `${replayed ? 'bei' : 'ab'} ${rounded(at)}`;
-    return node === leader ? `ist {node} ${when} Leader` : `folgt {node} ${when} dem Leader`;
+    if (replayed) return `wäre {node} bei ${rounded(at)} ${node === leader ? 'Leader gewesen' : 'dem Leader gefolgt'}`;
+    return `würde {node} ab ${rounded(at)} ${node === leader ? 'führen' : 'dem Leader folgen'}`;
   },
-  'committed-at': ({ at }) => `wird der Eintrag bei ${rounded(at)} bestätigt`,
-  'nothing-broken': 'wird bis {at} keine Garantie verletzt',
+  'committed-at': ({ at }) => `wäre der Eintrag bei ${rounded(at)} bestätigt`,
+  'nothing-broken': 'wäre bis {at} keine Garantie verletzt worden',
 
   // Elections.
   'election-started': '{who} bittet in Amtszeit {term} um Stimmen{why}.',

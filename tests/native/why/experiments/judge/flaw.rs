@@ -33,6 +33,12 @@ pub(crate) enum Check {
     SubjectDate,
     /// A fault that is younger than the subject is marked so, and only said to have kept it going.
     CausePrecedes,
+    /// What happened only in a copy is worded as a prediction, or for a replay as what would have been.
+    Conditional,
+    /// The counts of schedules fit together, and belong to an experiment that has a script.
+    Counts,
+    /// What the answer says about a search without a result fits the run.
+    SearchReport,
     FactFirst,
     /// One sentence of the main part names all causes.
     CausesTogether,

@@ -23,7 +23,25 @@ pub(super) fn flaws(baseline: &Baseline, answer: &Explained) -> Vec<Flaw> {
         check_length(above_details),
         check_coherence(baseline, &answer.claims),
     ];
-    verdicts.into_iter().filter_map(Result::err).collect()
+    verdicts.into_iter().chain(answer.claims.iter().map(check_mood)).filter_map(Result::err).collect()
+}
+
+/// A result must not read as if it had happened in the run.
+pub(super) fn check_mood(claim: &Claim) -> Result<(), Flaw> {
+    let is_about_copy = claim.experiment.is_some() || claim.has("schedules");
+    let only_names_causes = claim.kind == "cause-replayed" && claim.text_of("place") != "further";
+    if !is_about_copy || only_names_causes {
+        return Ok(());
+    }
+    // The words before a colon only introduce the result.
+    let result = claim.text.rsplit(": ").next().unwrap_or_default();
+    let is_past = result.contains("would have ");
+    // The agreement about an option does not say whether it counts replays.
+    let has_right_tense = match claim.kind {
+        "schedules-agree" => is_past || !claim.is_set("omitted"),
+        _ => is_past == claim.is_replay(),
+    };
+    Check::Conditional.require(result.contains(" would ") && has_right_tense, &claim.text)
 }
 
 fn check_opening(above_details: &[Claim]) -> Result<(), Flaw> {

@@ -8,7 +8,8 @@
 //! | `steps.rs` | that a script is as described |
 //! | `results.rs`, `same_request.rs` | the good outcome, its times, and which request it is about |
 //! | `controls.rs` | the bad outcome |
-//! | `layout.rs` | the order and length of the answer |
+//! | `search.rs` | the counts of schedules, and the reports of a search without a result |
+//! | `layout.rs` | the order, length and mood of the answer |
 
 mod baseline;
 mod controls;
@@ -18,6 +19,7 @@ mod onset;
 mod relief;
 mod results;
 mod same_request;
+mod search;
 mod steps;
 mod values;
 
@@ -49,6 +51,7 @@ fn experiment_flaws(baseline: &Baseline, question: &str, answer: &Explained, cla
 pub(super) fn flaws(baseline: &Baseline, question: &str, answer: &Explained) -> Vec<Flaw> {
     let mut all = layout::flaws(baseline, answer);
     all.extend(onset::flaws(baseline, question, answer));
+    all.extend(search::flaws(baseline, answer));
     for claim in &answer.claims {
         all.extend(experiment_flaws(baseline, question, answer, claim).into_iter().map(|flaw| flaw.about(claim)));
     }
@@ -58,6 +61,11 @@ pub(super) fn flaws(baseline: &Baseline, question: &str, answer: &Explained) -> 
 /// The same for a whole answer, including the experiment that only programs are told of.
 pub(super) fn all_flaws(baseline: &Baseline, question: &str, answer: &Explained) -> Vec<Flaw> {
     let mut all = flaws(baseline, question, &displayed(answer.clone()));
+    for claim in &answer.claims[answer.compat_from..] {
+        all.extend(
+            [layout::check_mood(claim), search::check_counts(answer, claim)].into_iter().filter_map(Result::err),
+        );
+    }
     for claim in answer.claims.iter().filter(|claim| claim.kind == "persists") {
         all.extend(controls::check_persists(baseline, answer, claim).err().map(|flaw| flaw.about(claim)));
     }
