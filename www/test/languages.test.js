@@ -143,6 +143,7 @@ test('every claim that the stage can show has a translation, which uses only val
   documented.get('leader-without-majority').push('command');
   documented.get('can-be-overwritten').push('interim');
   documented.get('other-entry').push('term');
+  documented.get('bug-acted').push('other');
   for (const [kind, text] of Object.entries(claims)) {
     for (const [, name] of String(text).matchAll(/(?<!\$)\{(\w+)\}/g))
       assert.ok(documented.get(kind).includes(name), `${kind}: ${name}`);

@@ -48,15 +48,26 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
         facts.list.iter().filter(|fact| !is_named_cause(fact) && !is_in_account(fact) && !is_in_chain(fact));
     let details: Vec<Finding> = account.details.iter().chain(other_facts).cloned().collect();
 
-    // The subject and its causes are in the main part however long they are.
+    // The subject and its causes are in the main part however long they are. A bug is explained where the
+    // answer first names it, since its name alone tells a learner nothing.
     let mut claims = wording::claims(run, &account.opening);
     claims.extend_from_slice(&results.main_claims);
+    let mut bug_claims = results.bug_claims.clone();
+    if results.blames_bug() {
+        claims.append(&mut bug_claims);
+    }
     let always_in_main_part = claims.len();
     claims.extend(wording::claims(run, &mechanism));
+    if mechanism.iter().any(Finding::is_injected_bug) {
+        claims.append(&mut bug_claims);
+    }
     claims.extend(results.advice.clone());
     let details_from = count_fitting(&claims, MAX_WORDS).max(always_in_main_part);
 
     claims.extend(wording::claims(run, &details));
+    if details.iter().any(Finding::is_injected_bug) {
+        claims.append(&mut bug_claims);
+    }
     claims.extend_from_slice(&results.details);
     Layout { claims, details_from, shown: [account.opening.clone(), mechanism, details].concat() }
 }

@@ -220,7 +220,7 @@ pub(crate) fn explain(
     let run = Run::new((source, record), &view, history);
     let diagnosis = questions::diagnose(&run, asked, original)?;
     let account = &diagnosis.account;
-    let results = original.and_then(|original| experiments::find_causes(&run, account, original)).unwrap_or_default();
+    let results = original.map(|original| experiments::find_causes(&run, account, original)).unwrap_or_default();
 
     // The step that the subject is about comes first, and the user's own actions next.
     let (subject_step, others) = account.steps.split_at(account.steps.len().min(1));

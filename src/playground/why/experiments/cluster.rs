@@ -7,7 +7,7 @@ use crate::playground::view::OptionCard;
 use crate::playground::why::source::TOTAL_LOSS;
 use crate::playground::why::subject::EntryName;
 use crate::protocol::view::{DescribeMessage, NodeView, Quorum, Window};
-use crate::protocol::{NO_BUG, Protocol, TimerName};
+use crate::protocol::{Breach, Bug, NO_BUG, Protocol, TimerName};
 use crate::rng::Ratio;
 use crate::sim::{Client, Drift, LinkTable, Roles, Step};
 use crate::types::{MessageId, NodeId, NodeSet, Process, Span, Spread, Time};
@@ -42,6 +42,10 @@ pub(crate) trait ExperimentCluster {
     fn option_on(&self, id: NodeId, name: &str) -> Option<String>;
     /// The names of the injected bugs.
     fn bug(&self) -> Option<String>;
+    /// See [`Protocol::bugs`].
+    fn bug_catalog(&self) -> &'static [Bug];
+    /// The first breach since the last call. The first call only starts to watch for them.
+    fn take_breach(&mut self) -> Option<Breach>;
     /// See [`Protocol::drift_bound`].
     fn drift_bound(&self) -> Option<Ratio>;
 }
@@ -69,6 +73,12 @@ impl dyn ExperimentCluster + '_ {
 
     /// Whether a node can exchange messages with a majority of its voters. True if the protocol reports none.
     pub(super) fn reaches_majority(&self, node: NodeId) -> bool {
+        let partners = self.partners(node);
+        self.quorums(node).iter().all(|quorum| quorum.is_met_by(partners))
+    }
+
+    /// The running nodes with which a node can exchange messages. That includes itself, if it runs.
+    pub(super) fn partners(&self, node: NodeId) -> NodeSet {
         let is_open = |from: NodeId, to: NodeId| {
             let link = self.links().get(from.into(), to.into());
             let loses_everything = link.rules.unwrap_or(self.links().ordinary).loss == TOTAL_LOSS;
@@ -78,8 +88,7 @@ impl dyn ExperimentCluster + '_ {
             let machine = self.machine(other);
             machine.up && !machine.paused && is_open(node, other) && is_open(other, node)
         };
-        let partners: NodeSet = self.nodes().filter(is_partner).collect();
-        self.quorums(node).iter().all(|quorum| quorum.is_met_by(partners))
+        self.nodes().filter(is_partner).collect()
     }
 
     /// Whether a node leads without reaching a majority.
@@ -220,6 +229,15 @@ impl<P: Protocol> ExperimentCluster for CheckedCluster<P> {
 
     fn bug(&self) -> Option<String> {
         P::bug_option().map(|option| (option.get)(self.cluster.config())).filter(|bug| bug != NO_BUG)
+    }
+
+    fn bug_catalog(&self) -> &'static [Bug] {
+        P::bugs()
+    }
+
+    fn take_breach(&mut self) -> Option<Breach> {
+        self.cluster.take_rules(&mut Vec::new());
+        self.cluster.last_breach()
     }
 
     fn drift_bound(&self) -> Option<Ratio> {

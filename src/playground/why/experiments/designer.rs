@@ -323,7 +323,7 @@ impl<'a> Designer<'a> {
         (RequestId::Planned { client, before }, PlannedStep::new(self.now(), before, step))
     }
 
-    fn request(&self, name: RequestName) -> Option<&'a LoggedRequest> {
+    pub(super) fn request(&self, name: RequestName) -> Option<&'a LoggedRequest> {
         self.run.record.requests.find(name.client, name.seq)
     }
 
@@ -410,7 +410,7 @@ impl<'a> Designer<'a> {
         Some(designs)
     }
 
-    fn replay_for_answer_within(&self, limit: Span, request: &LoggedRequest, start: u64) -> Design {
+    pub(super) fn replay_for_answer_within(&self, limit: Span, request: &LoggedRequest, start: u64) -> Design {
         self.replay_request(request, Demand::Sooner(limit), request.sent.at + limit, start)
     }
 

@@ -46,6 +46,10 @@ impl Fault {
         !self.undo.steps.is_empty()
     }
 
+    pub(super) fn is_bug(&self) -> bool {
+        matches!(&self.step, Step::Set(option, _) if &**option == BUG)
+    }
+
     /// Whether the run got it only after this moment. A setting is there from the start.
     pub(super) fn is_after(&self, moment: Stamp) -> bool {
         self.when.is_some_and(|when| when.steps > moment.steps)

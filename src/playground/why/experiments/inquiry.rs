@@ -30,6 +30,8 @@ pub(super) struct Conclusions {
     pub causes: Vec<TestedCause>,
     /// The steps that have removed a leader. They are named with the causes, but have no experiment.
     pub leader_faults: Vec<Fault>,
+    /// The faults that have taken away the majority. They too are named without an experiment of their own.
+    pub outage_faults: Vec<Fault>,
     /// If some causes came after the subject had begun: the faults without which it would not have arisen, if known.
     pub origins: Option<Vec<Fault>>,
     pub advice: Vec<Advice>,
@@ -45,7 +47,7 @@ impl Conclusions {
     pub(super) fn named_faults(&self) -> Vec<&Fault> {
         let tested = self.causes.iter().flat_map(|cause| cause.faults.iter().chain(&cause.alternatives));
         let mut faults: Vec<&Fault> = Vec::new();
-        for fault in tested.chain(&self.leader_faults) {
+        for fault in tested.chain(&self.leader_faults).chain(&self.outage_faults) {
             if !faults.iter().any(|known| known.is_same(fault)) {
                 faults.push(fault);
             }
@@ -86,9 +88,9 @@ pub(super) struct Inquiry<'a> {
 }
 
 /// A replay that ends badly, with the faults that it can leave out.
-struct BadReplay<'a> {
-    runner: Runner<'a>,
-    faults: Vec<Fault>,
+pub(super) struct BadReplay<'a> {
+    pub runner: Runner<'a>,
+    pub faults: Vec<Fault>,
 }
 
 impl<'a> Inquiry<'a> {
@@ -257,7 +259,7 @@ impl<'a> Inquiry<'a> {
 
     /// Replays the run unchanged, to confirm that it misses the goal, and lists the faults that may be to blame. `None`
     /// if it reaches the goal.
-    fn bad_replay(&self, design: &Design) -> Option<BadReplay<'a>> {
+    pub(super) fn bad_replay(&self, design: &Design) -> Option<BadReplay<'a>> {
         let window = design.replay?;
         let original = self.designer.original;
         let start = (original.after_steps)(window.start)?;

@@ -13,13 +13,17 @@
 //! | `designer.rs`, `goal.rs` | what would count as a good outcome, and how far back to look |
 //! | `conditions.rs`, `faults.rs`, `recovered.rs` | what can be undone |
 //! | `inquiry.rs`, `search.rs`, `advice.rs` | which experiments to run, and what to conclude |
+//! | `outage.rs` | the faults behind a lost majority, of which a replay finds only some |
+//! | `breaches.rs`, `bug_text.rs` | what an injected bug has done |
 //! | `runner.rs`, `budget.rs` | one experiment: a change in several schedules |
 //! | `trial.rs`, `plan.rs`, `awaited_event.rs`, `swap.rs`, `watch/`, `cluster.rs` | one copy in one schedule |
 //! | `report.rs`, `cause_text.rs`, `fault_text.rs`, `result_text.rs` | the sentences |
 
 mod advice;
 mod awaited_event;
+mod breaches;
 mod budget;
+mod bug_text;
 mod cause_text;
 mod cluster;
 mod conditions;
@@ -28,6 +32,7 @@ mod fault_text;
 mod faults;
 mod goal;
 mod inquiry;
+mod outage;
 mod plan;
 mod recovered;
 mod report;
@@ -48,6 +53,7 @@ use super::diagnosis::Account;
 use super::record::Record;
 use super::request_log::Stamp;
 use super::run::Run;
+use super::step_record::StepIndex;
 use super::subject::Situation;
 use crate::playground::timeline::{RecordedStep, RoleStep};
 use crate::playground::view::OptionCard;
@@ -85,8 +91,19 @@ impl<'a> Original<'a> {
     }
 }
 
+/// Finds the causes of an account's subject, and what any injected bug has done.
+pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<'_>) -> Results {
+    let mut results = run_experiments(run, account, original).unwrap_or_default();
+    let designer = Designer { run, original, situation: account.situation, began: account.began };
+    let bugs = designer.injected_bugs();
+    if !bugs.is_empty() {
+        results.bug_claims = bug_text::bug_claims(run, &bugs, &designer.misdeeds());
+    }
+    results
+}
+
 /// Runs the experiments about the subject of an account, and words their results. `None` if nothing has gone wrong.
-pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<'_>) -> Option<Results> {
+fn run_experiments(run: &Run<'_>, account: &Account, original: &Original<'_>) -> Option<Results> {
     if matches!(account.situation, Situation::Ordinary(_)) {
         return None;
     }
@@ -94,8 +111,9 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
         let mut conclusions = inquiry.investigate();
         if !conclusions.causes.is_empty() {
             // The steps that removed a leader are named beside the causes, without an experiment of their own.
-            let fault_in = |index: &usize| original.fault_at(run.step(*index).number);
-            conclusions.leader_faults = account.leader_faults.iter().filter_map(fault_in).collect();
+            let steps = account.leader_faults.iter().copied().chain(crashes_of_successors(run, account.situation));
+            conclusions.leader_faults = steps.filter_map(|index| original.fault_at(run.step(index).number)).collect();
+            conclusions.outage_faults = inquiry.outage_faults().unwrap_or_default();
         }
         // A request that is not late yet, and that gets its answer without help, needs no explanation.
         let is_in_time = matches!(account.situation, Situation::Waiting(_)) && account.began.at == run.view.now;
@@ -109,6 +127,15 @@ pub(super) fn find_causes(run: &Run<'_>, account: &Account, original: &Original<
         }
         Some(report.results)
     })
+}
+
+/// If a stale leader has been replaced more than once: the crashes of its successors, without which the latest leader
+/// would not have been elected.
+fn crashes_of_successors(run: &Run<'_>, situation: Situation) -> Vec<StepIndex> {
+    let (Situation::TwoLeaders, Some(stale)) = (situation, run.leaders().get(1).copied()) else { return Vec::new() };
+    let later_wins = run.record.wins().filter(|win| win.epoch > stale.epoch_number());
+    let tenures = later_wins.filter_map(|win| run.record.tenure_before(win)).filter(|it| it.leader != stale.id);
+    tenures.filter_map(|tenure| run.record.crash_ending(&tenure)).collect()
 }
 
 /// Sends a get in a copy of the cluster, for a [`Situation::LostWrite`]. Returns the claim that it misses the write, if

@@ -31,6 +31,8 @@ use crate::protocol::{Sentence, claim};
 pub(crate) struct Results {
     /// The causes and their repair, or else a remedy, or else that there is no result.
     pub main_claims: Vec<Claim>,
+    /// What the injected bugs are, and what they have done.
+    pub bug_claims: Vec<Claim>,
     /// It ends the main part if there is room.
     pub advice: Option<Claim>,
     pub details: Vec<Claim>,
@@ -53,6 +55,10 @@ impl Results {
     pub(crate) fn quotes_cause(&self, finding: &Finding) -> bool {
         let has_no_reference = matches!(finding, Finding::Quoted(quote) if quote.text.section.is_empty());
         has_no_reference && self.steps().any(|steps| finding.only_quotes(steps))
+    }
+
+    pub(crate) fn blames_bug(&self) -> bool {
+        self.causes.iter().any(Fault::is_bug)
     }
 
     pub(crate) fn describes_cause(&self, finding: &Finding) -> bool {

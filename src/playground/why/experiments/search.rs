@@ -158,7 +158,8 @@ fn find_necessary<'f>(runner: &mut Runner<'_>, faults: &'f [Fault]) -> Vec<&'f F
     // Undoing one fault can make a trial skip a later one: without a crash there is no wipe either. If the wipe is
     // necessary, the crash is no cause of its own.
     let is_necessary_step = |step: &u64| necessary.iter().any(|(fault, _)| fault.undo.from == Some(*step));
-    let direct = necessary.iter().filter(|(_, skipped_steps)| !skipped_steps.iter().any(is_necessary_step));
+    // A bug is one all the same, because a correct node may refuse the very command that exposes it.
+    let direct = necessary.iter().filter(|(fault, skipped)| fault.is_bug() || !skipped.iter().any(is_necessary_step));
     direct.map(|(fault, _)| *fault).collect()
 }
 

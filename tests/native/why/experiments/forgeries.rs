@@ -3,7 +3,7 @@
 use raft_playground::playground::explain::{Claim, Experiment, Explained};
 use raft_playground::types::{Span, Time};
 
-use super::judge::{Baseline, Check, all_flaws, flaws, report};
+use super::judge::{Baseline, Check, all_flaws, check_schedules, flaws, report};
 use super::trace::{Pace, Trace};
 use crate::common::settings::settings;
 use crate::why::displayed;
@@ -275,4 +275,41 @@ fn the_judge_rejects_a_report_about_another_search() {
     let mut without_fault = super::end_of(strangers, "at 1s").explain("leader").expect("an answer");
     let nothing_to_undo = of_kind(&mut without_fault, "no-cause").clone();
     two_crashes().assert_rejected(Check::SearchReport, |answer| answer.claims.push(nothing_to_undo));
+}
+
+#[test]
+fn the_judge_rejects_too_few_or_too_many_causes_of_a_lost_majority() {
+    let mut outage = Specimen::new("", "0 timeout n1; 200 crash n3; 300 crash n1; 2000 restart n3; 3000", "leader");
+    outage.assert_rejected(Check::WholeOutage, |answer| experiment(answer).other_faults.clear());
+
+    let no_outage = Specimen::new("", "0 timeout n1; 200 crash n3; 250 restart n3; 300 crash n1; 1500", "leader");
+    let crash_of_n3 = experiment(&mut outage.answer).other_faults.clone();
+    no_outage.assert_rejected(Check::UntestedFaults, |answer| experiment(answer).other_faults = crash_of_n3);
+}
+
+#[test]
+fn the_judge_rejects_what_a_bug_has_not_done() {
+    let steps = "0 timeout n1; 300 disk n2 400ms; 300 disk n3 400ms; 300 put c1 k v to n1; 400 crash n1; 400 crash n2; \
+                 400 crash n3; 400 disk all 0ms; 600 restart n2; 600 restart n3; 1500 get c2 k; 2500";
+    let harmed = Specimen::new("bug=ack_before_fsync", steps, "client c2");
+    let healthy =
+        Specimen::new("", &steps.replace("300 disk n2 400ms; 300 disk n3 400ms", "300 heal; 300 heal"), "leader");
+    for kind in ["bug-described", "bug-acted", "bug-lost-entry", "bug-won-without-entry"] {
+        let claim = of_kind(&mut harmed.answer.clone(), kind).clone();
+        healthy.assert_rejected(Check::BugActed, |answer| answer.claims.push(claim));
+    }
+}
+
+#[test]
+fn the_judge_counts_the_schedules_of_a_repair_again() {
+    let waiting =
+        Specimen::new("", "0 timeout n1; 200 crash n2; 200 crash n3; 300 put c1 a 1 to n1; 2000", "client c1");
+    let mut crashes = two_crashes();
+    for Specimen { baseline, answer, .. } in [&waiting, &crashes] {
+        for claim in answer.claims.iter().filter(|claim| claim.kind == "cause-undone") {
+            check_schedules(baseline, answer, claim).unwrap_or_else(|flaw| panic!("{}: {flaw}", claim.text));
+        }
+    }
+    let one_crash = Specimen::new("", "1000 crash n1; 2000", "leader");
+    assert!(check_schedules(&one_crash.baseline, &one_crash.answer, cause(&mut crashes.answer)).is_err());
 }

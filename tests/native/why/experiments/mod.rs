@@ -1,8 +1,10 @@
 //! "Why?" finds causes by experiment. Each answer here is also checked by playing the scripts of its experiments.
 
+mod bugs;
 mod forgeries;
 mod judge;
 mod known_causes;
+mod outages;
 mod outcomes;
 mod patterns;
 mod planted;

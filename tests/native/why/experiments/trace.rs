@@ -33,6 +33,25 @@ impl Claimant {
 
 /// Whether a node can exchange messages with a majority of each group of voters, or of the acceptors.
 fn reaches_majority(view: &View, card: &NodeCard) -> bool {
+    reaches_majorities(view, card, &voting_groups(view, card))
+}
+
+fn voting_groups(view: &View, card: &NodeCard) -> Vec<NodeSet> {
+    let acceptors: NodeSet = view.nodes.iter().filter(|it| it.node.role == "acceptor").map(|it| it.id).collect();
+    card.node.quorums.iter().copied().chain([acceptors]).filter(|group| !group.is_empty()).collect()
+}
+
+/// Whether any running node reaches a majority. If no node shows its voters, all nodes count.
+fn has_majority(view: &View) -> bool {
+    let all: NodeSet = view.nodes.iter().map(|card| card.id).collect();
+    let shows_voters = view.nodes.iter().any(|card| !voting_groups(view, card).is_empty());
+    view.nodes.iter().filter(|card| card.up && !card.paused).any(|card| {
+        let groups = if shows_voters { voting_groups(view, card) } else { vec![all] };
+        !groups.is_empty() && reaches_majorities(view, card, &groups)
+    })
+}
+
+fn reaches_majorities(view: &View, card: &NodeCard, groups: &[NodeSet]) -> bool {
     let is_open = |from: NodeId, to: NodeId| {
         let link = view.links.iter().find(|link| link.from == from.into() && link.to == to.into());
         link.map_or(view.network.loss != "100%", |link| !link.cut && link.words.loss != "100%")
@@ -41,9 +60,7 @@ fn reaches_majority(view: &View, card: &NodeCard) -> bool {
         let is_running = view.nodes.get(node.index()).is_some_and(|other| other.up && !other.paused);
         *node == card.id || (is_running && is_open(card.id, *node) && is_open(*node, card.id))
     };
-    let acceptors: NodeSet = view.nodes.iter().filter(|it| it.node.role == "acceptor").map(|it| it.id).collect();
-    let mut groups = card.node.quorums.iter().chain([&acceptors]).filter(|group| !group.is_empty());
-    groups.all(|group| 2 * group.iter().filter(is_partner).count() > group.iter().count())
+    groups.iter().all(|group| 2 * group.iter().filter(is_partner).count() > group.iter().count())
 }
 
 /// What one view shows of the outcomes that "Why?" examines.
@@ -54,6 +71,10 @@ pub(super) struct Look {
     /// The leader of the latest epoch, among those that are neither down nor paused.
     pub(super) leader: Option<Leader>,
     pub(super) claimants: Vec<Claimant>,
+    /// The nodes that are down or paused.
+    pub(super) stopped: NodeSet,
+    /// Whether any running node reaches a majority.
+    pub(super) has_majority: bool,
     /// For each node, the leader that it follows.
     followed: Vec<Option<NodeId>>,
     pub(super) roles: Roles,
@@ -79,6 +100,8 @@ impl Look {
             steps: view.steps,
             leader: claimants.iter().filter(|it| !it.is_paused).map(|it| it.leader).max(),
             claimants,
+            stopped: view.nodes.iter().filter(|card| !card.up || card.paused).map(|card| card.id).collect(),
+            has_majority: has_majority(&view),
             followed: view.nodes.iter().map(followed).collect(),
             roles: view.roles(),
             committed: view.committed,

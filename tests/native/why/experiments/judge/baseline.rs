@@ -106,6 +106,11 @@ impl Baseline {
         Trace::start(self.own.trace.run.settings(), pace)
     }
 
+    /// A copy of the run in which to go back and forth.
+    pub(super) fn copy(&self) -> Playground {
+        PlayedScript::play(self.restart(Pace::Never), &self.script_with(&[])).expect("a run repeats").trace.run
+    }
+
     /// Plays a script that gives the same run for so many steps, which need no second look.
     fn play_after(&self, shared_steps: u64, script: &[String]) -> Result<PlayedScript, Flaw> {
         let mut trace = self.restart(Pace::EveryStepFrom(shared_steps));

@@ -111,6 +111,24 @@ pub(super) fn check(
     Check::BadOutcome.require(!is_good, "it ends well without the change, too")
 }
 
+/// Counts the schedules again for a claim about a forward run that has no probe and takes its steps at once. This plays
+/// ten copies, so it is not among the checks of every answer.
+pub(crate) fn check_schedules(baseline: &Baseline, answer: &Explained, claim: &Claim) -> Result<(), Flaw> {
+    let own_seed = baseline.own.trace.run.settings().seed;
+    let other_seeds = (1..).filter(|seed| *seed != own_seed).map(|seed| vec![format!("set seed {seed}")]);
+    let mut failing = 0;
+    let mut agreed = 0;
+    for reseed in [Vec::new()].into_iter().chain(other_seeds).take(claim.value("schedules")) {
+        if !ends_well(baseline.control(&reseed)?, answer, claim) {
+            failing += 1;
+            let changed = baseline.control(&[reseed, claim.described_steps()].concat())?;
+            agreed += u64::from(ends_well(changed, answer, claim));
+        }
+    }
+    let is_right = (agreed, failing) == (claim.value("agreed"), claim.value::<u64>("failing"));
+    Check::Counts.require(is_right, format!("it helps in {agreed} of {failing} failing schedules"))
+}
+
 /// The run itself goes on as badly as a claim of the kind `persists` says.
 pub(super) fn check_persists(baseline: &Baseline, answer: &Explained, claim: &Claim) -> Result<(), Flaw> {
     // Otherwise the run's own schedule may be one of those that end well.

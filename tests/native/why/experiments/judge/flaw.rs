@@ -33,6 +33,12 @@ pub(crate) enum Check {
     SubjectDate,
     /// A fault that is younger than the subject is marked so, and only said to have kept it going.
     CausePrecedes,
+    /// A crash or a pause that no experiment undoes has hit a leader, or has helped to take away the majority.
+    UntestedFaults,
+    /// If a new leader had to wait for a majority, the answer names the nodes that were missing.
+    WholeOutage,
+    /// A bug is described as in the catalog, and without it, the steps that it is said to have changed go otherwise.
+    BugActed,
     /// What happened only in a copy is worded as a prediction, or for a replay as what would have been.
     Conditional,
     /// The counts of schedules fit together, and belong to an experiment that has a script.

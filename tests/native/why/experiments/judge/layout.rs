@@ -84,7 +84,8 @@ fn check_counts(above_details: &[Claim]) -> Result<(), Flaw> {
 fn check_length(above_details: &[Claim]) -> Result<(), Flaw> {
     let words: usize = above_details.iter().map(|claim| claim.text.split_whitespace().count()).sum();
     let is_verdict = |claim: &Claim| claim.experiment.is_some() && claim.text_of("place") != "further";
-    let ends_with_verdict = above_details.last().is_some_and(is_verdict);
+    // What a bug has done belongs to the sentence that names it as a cause.
+    let ends_with_verdict = above_details.iter().rfind(|claim| !claim.kind.starts_with("bug-")).is_some_and(is_verdict);
     Check::Length.require(words <= MAX_WORDS || ends_with_verdict, format!("{words} words stand above the details"))
 }
 

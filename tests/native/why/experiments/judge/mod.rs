@@ -8,14 +8,18 @@
 //! | `steps.rs` | that a script is as described |
 //! | `results.rs`, `same_request.rs` | the good outcome, its times, and which request it is about |
 //! | `controls.rs` | the bad outcome |
+//! | `outage.rs` | the causes that have no experiment of their own |
+//! | `bugs.rs` | what an injected bug has done |
 //! | `search.rs` | the counts of schedules, and the reports of a search without a result |
 //! | `layout.rs` | the order, length and mood of the answer |
 
 mod baseline;
+mod bugs;
 mod controls;
 mod flaw;
 mod layout;
 mod onset;
+mod outage;
 mod relief;
 mod results;
 mod same_request;
@@ -26,6 +30,7 @@ mod values;
 use raft_playground::playground::explain::{Claim, Explained};
 
 pub(super) use self::baseline::Baseline;
+pub(super) use self::controls::check_schedules;
 pub(super) use self::flaw::{Check, Flaw};
 use self::values::ClaimValues;
 use crate::why::{displayed, sentences};
@@ -51,6 +56,8 @@ fn experiment_flaws(baseline: &Baseline, question: &str, answer: &Explained, cla
 pub(super) fn flaws(baseline: &Baseline, question: &str, answer: &Explained) -> Vec<Flaw> {
     let mut all = layout::flaws(baseline, answer);
     all.extend(onset::flaws(baseline, question, answer));
+    all.extend(outage::flaws(baseline, answer));
+    all.extend(bugs::flaws(baseline, answer));
     all.extend(search::flaws(baseline, answer));
     for claim in &answer.claims {
         all.extend(experiment_flaws(baseline, question, answer, claim).into_iter().map(|flaw| flaw.about(claim)));
