@@ -4,6 +4,7 @@ use std::sync::mpsc::Receiver;
 
 use crate::host::output::print_styled;
 use crate::playground::Playground;
+use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::protocol::view::Weight;
 use crate::scenario::{Line, ScriptAction};
 use crate::types::{Process, Time};
@@ -79,7 +80,8 @@ impl EventPrinter {
             let at = format!("{:>12}", line.at.to_string());
             let gap = " ".repeat(self.width.saturating_sub(name.len()) + 1);
             let style = if line.event.weight == Weight::Key { BOLD } else { PLAIN };
-            let text = (style, &*line.event.text);
+            let trace = paxos_trace(&event);
+            let text = (style, trace.as_deref().unwrap_or(&line.event.text));
             print_styled(&[(DIMMED, &at), (PLAIN, "  "), (BOLD, &name), (PLAIN, &gap), text, (DIMMED, &section)]);
         }
     }
@@ -111,4 +113,22 @@ impl EventPrinter {
         let known = self.names.iter().find(|(id, _)| *id == process);
         known.map_or_else(|| process.to_string(), |(_, name)| name.clone())
     }
+}
+
+/// The phases of Multi-Paxos as the lines of a trace, which are quicker to scan in a schedule than their sentences.
+fn paxos_trace(event: &LoggedEvent) -> Option<String> {
+    let value = |name| event.values.get(name);
+    Some(match event.data {
+        EventData::PrepareSent => {
+            format!("Phase 1: sends Prepare({}) to {} acceptors", value("ballot")?, value("acceptors")?)
+        }
+        EventData::BallotPromised => format!("PREPARE {} -> promised", value("ballot")?),
+        EventData::SlotProposed { slot, .. } => format!("Phase 2 for slot {slot}: proposes `{}`", value("command")?),
+        EventData::SlotAccepted { slot } => format!("ACCEPT for slot {slot} -> accepted"),
+        EventData::SlotChosen { slot, accepted, of } => {
+            format!("Phase 2 for slot {slot}: {accepted}/{of} accepted ({} needed)", value("needed")?)
+        }
+        EventData::SlotApplied => format!("slot {}: {}", value("slot")?, value("result")?),
+        _ => return None,
+    })
 }

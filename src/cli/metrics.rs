@@ -19,8 +19,9 @@ pub(crate) fn text(cluster: &Playground) -> String {
     let metrics = cluster.metrics();
     let attempts = playground::card(&cluster.settings().protocol).map_or("", |card| card.words.lead_attempts);
     let mut text = format!("Metrics of each node after {}\n", metrics.now);
-    let has_commits = cluster.with_details(cluster.view_without_messages(None)).has_commits();
-    let groups = groups(attempts, has_commits);
+    let view = cluster.with_details(cluster.view_without_messages(None));
+    let commit_index = view.has_commits().then_some(view.commit_words.index);
+    let groups = groups(attempts, commit_index);
     for line in table(&groups, &metrics) {
         let _ = writeln!(text, "  {line}");
     }
@@ -31,9 +32,10 @@ pub(crate) fn text(cluster: &Playground) -> String {
         "  led: how long the node was leader, and the share of the whole time.\n  \
          messages, bytes: everything that the node sent and received, clients included.\n",
     );
-    if has_commits {
-        text.push_str(
-            "  commitIndex: how many slots of the log the node has known to be committed.\n  \
+    if let Some(commit_index) = commit_index {
+        let _ = write!(
+            text,
+            "  {commit_index}: how many slots of the log the node has known to be committed.\n  \
              commit time: how long a leader needed to commit a new entry; the median and the 99th percentile.\n",
         );
     }
@@ -55,7 +57,8 @@ pub(crate) fn text(cluster: &Playground) -> String {
     text
 }
 
-fn groups(attempts: &str, has_commits: bool) -> Vec<Group> {
+/// `commit_index` is the protocol's word for that, if it commits anything.
+fn groups(attempts: &str, commit_index: Option<&str>) -> Vec<Group> {
     let mut groups =
         vec![Group { title: String::new(), columns: vec!["node"], cells: |node, _| vec![node.name.clone()] }];
     if !attempts.is_empty() {
@@ -76,10 +79,8 @@ fn groups(attempts: &str, has_commits: bool) -> Vec<Group> {
     group("bytes", vec!["sent", "received"], |node, _| {
         vec![with_commas(node.totals.sent_bytes), with_commas(node.totals.received_bytes)]
     });
-    if !has_commits {
-        return groups;
-    }
-    group("commitIndex", vec!["highest"], |node, _| vec![with_commas(node.totals.committed)]);
+    let Some(commit_index) = commit_index else { return groups };
+    group(commit_index, vec!["highest"], |node, _| vec![with_commas(node.totals.committed)]);
     group("commit time", vec!["50%", "99%"], |node, _| {
         let Distribution { median, p99, .. } = node.commit;
         [median, p99].map(|took| took.map_or("-".to_string(), |took| rounded_up(took).to_string())).to_vec()

@@ -6,8 +6,9 @@ use crate::cli::event_printer::SayLine;
 use crate::compat::json::with_former_fields;
 use crate::host::output;
 use crate::playground::timeline::RequestRow;
-use crate::playground::view::NodeCard;
+use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::{self, Playground};
+use crate::protocol::view::{CommitWords, NodeView, Vocabulary};
 use crate::sim::LastAnswer;
 use serde_json::json;
 
@@ -33,9 +34,9 @@ pub(crate) fn text(cluster: &Playground) -> String {
         }
     }
     text.push_str("Final state of each process\n");
-    let epoch = playground::card(&cluster.settings().protocol).map_or("epoch", |card| card.words.epoch);
+    let words = playground::card(&cluster.settings().protocol).expect("the protocol of a run is registered").words;
     for card in &view.nodes {
-        let _ = writeln!(text, "  [{}] {}", card.name, node_state(card, epoch, view.has_commits()));
+        let _ = writeln!(text, "  [{}] {}", card.name, node_state(card, &words, &view));
     }
     text += &gaps(cluster);
     let _ = write!(text, "hash {} at {}", view.hash, cluster.moment());
@@ -47,14 +48,19 @@ pub(crate) fn gaps(cluster: &Playground) -> String {
     cluster.gaps().iter().map(|gap| output::shortened(&gap.text).into_owned() + "\n").collect()
 }
 
-/// `leader; term 1; last index 1; commitIndex 1; store x = 1`. `epoch` is the protocol's word for it.
-fn node_state(card: &NodeCard, epoch: &str, has_commits: bool) -> String {
+/// `leader; term 1; last index 1; commitIndex 1; store x = 1`, in the words of the protocol.
+fn node_state(card: &NodeCard, words: &Vocabulary, view: &DetailedView) -> String {
     let node = &card.node;
     let mut parts = vec![if card.up { node.role.to_string() } else { "down".to_string() }];
-    parts.extend(node.epoch.as_ref().map(|number| format!("{epoch} {}", number.text)));
-    if has_commits {
-        parts.push(format!("last index {}", node.last_slot));
-        parts.push(format!("commitIndex {}", node.committed));
+    if card.paused {
+        parts.push("paused".to_string());
+    }
+    parts.extend(node.epoch.as_ref().map(|number| format!("{} {}", words.epoch, number.text)));
+    if view.has_commits() {
+        parts.push(format!("last {} {}", words.slot, node.last_slot));
+    }
+    if view.details[card.id.index()].tracks_commits {
+        parts.push(commit_state(node, view.commit_words));
     }
     parts.extend(node.snapshot.as_ref().map(|snapshot| format!("snapshot up to {}", snapshot.slot)));
     parts.extend(node.store.as_ref().map(|store| {
@@ -62,6 +68,21 @@ fn node_state(card: &NodeCard, epoch: &str, has_commits: bool) -> String {
         if pairs.is_empty() { "store empty".to_string() } else { format!("store {}", pairs.join(", ")) }
     }));
     parts.join("; ")
+}
+
+/// `commitIndex 2`, `chosen up to 2`.
+fn commit_state(node: &NodeView, words: CommitWords) -> String {
+    // A label such as `last chosen` would deny the slots that are chosen after a gap.
+    let mut text = if words.index.starts_with("last ") {
+        format!("{} up to {}", words.committed, node.committed)
+    } else {
+        format!("{} {}", words.index, node.committed)
+    };
+    // Only a lost disk or a bug leads to this.
+    if node.committed > node.last_slot {
+        let _ = write!(text, ", but its log lacks {} of these entries", node.committed - node.last_slot);
+    }
+    text
 }
 
 /// Prints the summary as a JSON object.

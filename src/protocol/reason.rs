@@ -109,6 +109,9 @@ pub enum Topic<'a> {
     /// The timestamp of the last write of a key in a node's copy, and why that wins if a `rival` has a lower one.
     #[doc(hidden)]
     LastWrite { node: NodeId, key: &'a str, rival: Option<(&'a Command, Timestamp)> },
+    /// Which writes of other nodes this one lacks, if there is no log that would show it.
+    #[doc(hidden)]
+    MissingWrites(NodeId),
     /// Which nodes can become leader with the present logs, in `electable`. The first claim names them. Not asked in a
     /// run with an injected bug.
     #[doc(hidden)]

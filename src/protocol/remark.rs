@@ -4,8 +4,8 @@
 //! cannot get further fields. A remark says more in an event that exists anyway. It never affects the run, and only
 //! runs that somebody observes have any.
 
-use crate::protocol::Sentence;
 use crate::protocol::view::Description;
+use crate::protocol::{Sentence, reason};
 use crate::types::NodeId;
 
 /// An addition to one event of a step.
@@ -45,4 +45,26 @@ impl Description {
             _ => self,
         }
     }
+}
+
+/// The reaction to a second copy of a vote, a promise or the like.
+pub(crate) fn already_counted() -> Sentence {
+    reason!("already-counted"(), "ignores it: it has already counted this answer")
+}
+
+/// The reaction to a client's request that is under way or done.
+pub(crate) fn known_request() -> Sentence {
+    reason!("request-known"(), "ignores the request, which it already has")
+}
+
+/// The reaction of a leader to a follower that acknowledges no more than the entries up to `acknowledged`.
+pub(crate) fn nothing_new(follower: NodeId, acknowledged: u64) -> Sentence {
+    if acknowledged == 0 {
+        return reason!("nothing-acknowledged"(), "learns of no entry that {} has", follower);
+    }
+    reason!(
+        "already-acknowledged"(acknowledged),
+        "learns of no further entry: {} has already acknowledged entry {acknowledged}",
+        follower
+    )
 }

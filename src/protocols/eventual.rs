@@ -14,11 +14,13 @@ use std::sync::Arc;
 use crate::kv::{Command, KvError, Outcome, Request};
 use crate::node::{Context, Member, Node};
 use crate::protocol::view::{MessageView, MessageWord, Shape};
-use crate::protocol::{Claims, ClusterState, Mechanism, Sentence, StatedRule, Topic, claim};
-use crate::types::{NodeId, SortedMap, Text};
+use crate::protocol::{Claims, ClusterState, Mechanism, Protocol, Sentence, StatedRule, Topic, claim, reason};
+use crate::types::{NodeId, NodeSet, SortedMap, Text};
 
 /// How often a server tells the others what it has, in milliseconds.
 const PERIOD: u64 = 100;
+/// "Why?" names so many of the writes that a server lacks, and counts the others.
+const MAX_NAMED_WRITES: usize = 2;
 
 /// The last write of a key: its timestamp, and the value. None if the write was a `delete`.
 type Write = ((u64, NodeId), Option<Text>);
@@ -54,12 +56,47 @@ impl Eventual {
     }
 }
 
-/// Why a write wins over one with a lower timestamp.
-fn why_it_wins(key: &str, ((counter, node), value): &Write, rival: &Command, rival_counter: u64) -> Sentence {
-    let command = match value {
+fn command_of(key: &str, value: Option<&Text>) -> Command {
+    match value {
         Some(value) => Command::Put { key: key.into(), value: value.clone() },
         None => Command::Delete { key: key.into() },
-    };
+    }
+}
+
+/// Says which writes a server lacks: those that are the last of their key in the whole cluster.
+fn explain_missing_writes(state: &ClusterState<'_, Member<Eventual>>, node: NodeId, out: &mut Claims) {
+    // A server that is down still has what is on its disk.
+    let writes_of =
+        |id: NodeId| state.nodes[id.index()].as_ref().map_or(&state.disks[id.index()].0, |server| &server.node.writes);
+    let all = NodeId::all(Member::<Eventual>::node_count(state.config));
+    let own = writes_of(node);
+    let mut merged = Eventual { writes: own.clone() };
+    for (key, write) in all.clone().flat_map(|id| writes_of(id).iter()) {
+        merged.merge(key, write);
+    }
+
+    let missing: Vec<_> = merged.writes.iter().filter(|(key, write)| own.get(key) != Some(write)).collect();
+    for (count, (key, write)) in (1..=MAX_NAMED_WRITES).zip(&missing) {
+        let holders: NodeSet = all.clone().filter(|id| writes_of(*id).get(key) == Some(write)).collect();
+        let more = if count == MAX_NAMED_WRITES { missing.len() - count } else { 0 };
+        let others = match more {
+            0 => String::new(),
+            1 => ", and the last write of 1 other key".to_string(),
+            _ => format!(", and the last writes of {more} other keys"),
+        };
+        let claim = claim!(
+            "write-missing"(node, command = command_of(key, write.1.as_ref()), holders, more = more as u64),
+            "{node} lacks `{command}`, which {holders} {}{}.",
+            holders.verb("has", "have"),
+            others
+        );
+        out.add("", claim);
+    }
+}
+
+/// Why a write wins over one with a lower timestamp.
+fn why_it_wins(key: &str, ((counter, node), value): &Write, rival: &Command, rival_counter: u64) -> Sentence {
+    let command = command_of(key, value.as_ref());
     let advantage = match *counter == rival_counter {
         true => "the same counter and the higher server number".to_string(),
         false => format!("the higher counter, {counter} against {rival_counter}"),
@@ -98,18 +135,37 @@ impl Node for Eventual {
     }
 
     fn timeout(&mut self, context: &mut Context<Self>) {
+        context.explain_detail(|| reason!("writes-sent"(), "sends the others its last write of each key"));
         context.send_to_all(self.writes.clone());
         context.set_heartbeat(PERIOD);
     }
 
     fn deliver(&mut self, _: NodeId, writes: Writes, context: &mut Context<Self>) {
-        let mut has_changed = false;
+        let mut newer = Vec::new();
         for (key, write) in writes.iter() {
-            has_changed |= self.merge(key, write);
+            if self.merge(key, write) {
+                newer.push((key, write));
+            }
         }
-        if has_changed {
-            context.save(self.writes.clone());
-        }
+        let Some((key, (_, value))) = newer.first() else {
+            return context.explain_detail(|| {
+                reason!("no-newer-write"(), "ignores it: none of these writes is newer than its own")
+            });
+        };
+        context.save(self.writes.clone());
+        context.explain(|| {
+            let more = newer.len() as u64 - 1;
+            let others = match more {
+                0 => String::new(),
+                1 => " and 1 more write".to_string(),
+                _ => format!(" and {more} more writes"),
+            };
+            reason!(
+                "writes-merged"(command = command_of(key, value.as_ref()), more),
+                "takes over `{command}`{}",
+                others
+            )
+        });
     }
 
     fn request(&mut self, request: Arc<Request>, context: &mut Context<Self>) {
@@ -157,6 +213,9 @@ impl Node for Eventual {
 
     fn own_claims(state: &ClusterState<'_, Member<Self>>, topic: Topic<'_>) -> Claims {
         let mut claims = Claims::default();
+        if let Topic::MissingWrites(node) = topic {
+            explain_missing_writes(state, node, &mut claims);
+        }
         if let Topic::LastWrite { node, key, rival } = topic
             && let Some(server) = &state.nodes[node.index()]
             && let Some(write @ (timestamp, _)) = server.node.writes.get(&key.into())

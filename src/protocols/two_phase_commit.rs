@@ -11,10 +11,12 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::kv::Request;
+use crate::kv::{Command, Request};
 use crate::node::{Context, Entry, Member, Node};
 use crate::protocol::view::{CommitWords, MessageView, MessageWord, Shape};
-use crate::protocol::{Claims, ClusterState, Mechanism, Point, StatedRule, Topic, claim};
+use crate::protocol::{
+    Claims, ClusterState, Mechanism, Point, Sentence, StatedRule, Topic, already_counted, claim, known_request, reason,
+};
 use crate::types::{ClientId, NodeId, NodeSet};
 
 const COORDINATOR: NodeId = NodeId(1);
@@ -56,6 +58,11 @@ pub struct TwoPhaseCommit {
 impl TwoPhaseCommit {
     fn is_prepared(&self) -> bool {
         self.disk.log.len() > self.disk.committed
+    }
+
+    /// The command of the transaction that is not decided yet.
+    fn prepared(&self) -> Option<&Command> {
+        self.disk.log.last().filter(|_| self.is_prepared()).map(|entry| &entry.request.command)
     }
 
     /// The coordinator begins the next transaction.
@@ -128,6 +135,9 @@ impl Node for TwoPhaseCommit {
         let disk = disk.clone();
         let mut server = TwoPhaseCommit { id, disk, queue: VecDeque::new(), promises: NodeSet::EMPTY };
         if id == COORDINATOR {
+            if let Some(command) = server.prepared() {
+                context.explain(|| abort_after_crash(server.disk.last, command));
+            }
             server.decide(context);
         }
         server
@@ -135,6 +145,14 @@ impl Node for TwoPhaseCommit {
 
     /// The coordinator has waited long enough.
     fn timeout(&mut self, context: &mut Context<Self>) {
+        if let Some(command) = self.prepared() {
+            let missing = context.all().filter(|id| !self.promises.contains(*id)).collect();
+            context.explain(|| abort_at_deadline(self.disk.last, command, missing));
+        } else {
+            context.explain_detail(|| {
+                reason!("decision-repeated"(), "has no open transaction, and tells the others again what is committed")
+            });
+        }
         self.decide(context);
     }
 
@@ -145,6 +163,8 @@ impl Node for TwoPhaseCommit {
         let is_same = |other: &Arc<Request>| other.origin == request.origin;
         if !self.queue.iter().any(is_same) && !self.disk.log.iter().any(|entry| is_same(&entry.request)) {
             self.queue.push_back(request);
+        } else {
+            context.explain_detail(known_request);
         }
         if !self.is_prepared() {
             self.begin_next(context);
@@ -166,6 +186,7 @@ impl Node for TwoPhaseCommit {
     fn deliver(&mut self, from: NodeId, message: Message, context: &mut Context<Self>) {
         match message {
             Message::Prepare { number, before, request } if number > self.disk.last => {
+                context.explain(|| vote(number, &request.command));
                 // The coordinator has committed everything before, and this server has promised all of it.
                 self.disk.log.truncate(before);
                 self.disk.log.push(Entry { epoch: 0, request });
@@ -175,9 +196,22 @@ impl Node for TwoPhaseCommit {
                 context.send(from, Message::Promise { number });
             }
             Message::Promise { number } if number == self.disk.last && self.is_prepared() => {
+                if self.promises.contains(from) {
+                    context.explain_detail(already_counted);
+                } else {
+                    let needed = context.all().collect::<NodeSet>().len();
+                    context.explain(|| tally(number, self.promises.len() + 1, needed));
+                }
                 self.add_promise(from, context);
             }
             Message::Decision { number, committed } if number >= self.disk.last => {
+                if let Some(command) = self.prepared() {
+                    context.explain(|| outcome(self.disk.last, command, committed >= self.disk.log.len()));
+                } else if committed == self.disk.committed {
+                    context.explain_detail(|| {
+                        reason!("nothing-to-decide"(), "has nothing to commit or abort: it waits for no decision")
+                    });
+                }
                 let before = self.disk.clone();
                 self.disk.log.truncate(committed);
                 self.disk.committed = committed;
@@ -187,7 +221,12 @@ impl Node for TwoPhaseCommit {
                 }
             }
             // Messages of earlier transactions have no effect.
-            _ => {}
+            Message::Promise { number } => context.explain_detail(|| {
+                reason!("transaction-closed"(transaction = number), "ignores it: transaction {transaction} is over")
+            }),
+            Message::Prepare { number, .. } | Message::Decision { number, .. } => {
+                context.explain_detail(|| known_transaction(number, self.disk.last));
+            }
         }
     }
 
@@ -242,6 +281,49 @@ impl Node for TwoPhaseCommit {
         }
         claims
     }
+}
+
+fn vote(transaction: u64, command: &Command) -> Sentence {
+    reason!("votes-to-commit"(transaction, command), "votes to commit transaction {transaction}, `{command}`")
+}
+
+fn tally(transaction: u64, votes: u32, needed: u32) -> Sentence {
+    reason!(
+        "transaction-votes"(transaction, votes, needed),
+        "has {votes} of the {needed} votes that transaction {transaction} needs"
+    )
+}
+
+/// A participant learns what has become of the transaction that it has promised.
+fn outcome(transaction: u64, command: &Command, commits: bool) -> Sentence {
+    let acts = if commits { "commits" } else { "aborts" };
+    reason!("transaction-decided"(transaction, command, commits), "{} transaction {transaction}, `{command}`", acts)
+}
+
+fn abort_at_deadline(transaction: u64, command: &Command, missing: NodeSet) -> Sentence {
+    reason!(
+        "deadline-missed"(transaction, command, missing = missing.to_string()),
+        "reaches the deadline of transaction {transaction} without the {} of {}, and aborts `{command}`",
+        missing.verb("vote", "votes"),
+        missing
+    )
+}
+
+fn abort_after_crash(transaction: u64, command: &Command) -> Sentence {
+    reason!(
+        "undecided-at-crash"(transaction, command),
+        "aborts transaction {transaction}, `{command}`: its disk has no decision to commit it"
+    )
+}
+
+fn known_transaction(transaction: u64, last: u64) -> Sentence {
+    if transaction == last {
+        return reason!("transaction-known"(transaction), "ignores it: it already knows of transaction {transaction}");
+    }
+    reason!(
+        "transaction-outdated"(transaction, last),
+        "ignores it: it is about transaction {transaction}, and transaction {last} has begun since"
+    )
 }
 
 /// Says which of the servers that hear nothing from the coordinator have promised a request, and which one.

@@ -14,7 +14,9 @@ use std::sync::Arc;
 use crate::kv::Request;
 use crate::node::{Context, Entry, Member, Node};
 use crate::protocol::view::{CommitWords, MessageView, MessageWord, Shape};
-use crate::protocol::{Claims, ClusterState, Mechanism, Point, StatedRule, Topic, claim};
+use crate::protocol::{
+    Claims, ClusterState, Mechanism, Point, Sentence, StatedRule, Topic, claim, known_request, nothing_new, reason,
+};
 use crate::quorum::reached_by_majority;
 use crate::types::{NodeId, NodeSet, SortedMap, Term};
 
@@ -118,13 +120,15 @@ impl Viewstamped {
     /// The next primary goes on with the most recent log of a majority: that one has all committed entries.
     fn offer(&mut self, from: NodeId, disk: Disk, context: &mut Context<Self>) {
         self.offers.insert(from, disk);
-        if self.offers.len() < context.majority() {
-            return;
+        let needed = context.majority();
+        if self.offers.len() < needed {
+            return context.explain(|| self.tell_logs_missing(needed));
         }
         let offers = || self.offers.iter().map(|(_, disk)| disk);
         let best = offers().max_by_key(|disk| (disk.log_view, disk.log.len())).expect("a majority").log.clone();
         let committed = offers().map(|disk| disk.committed).max().expect("a majority");
         self.adopt(best, committed, context);
+        context.explain(|| self.tell_view_built());
         self.stored = vec![0; self.count];
         self.heard = (NodeSet::EMPTY, 0);
         let Disk { view, ref log, committed, .. } = self.disk;
@@ -163,6 +167,86 @@ impl Viewstamped {
     fn commit(&mut self) {
         self.disk.committed = self.disk.committed.max(reached_by_majority(&self.stored));
     }
+}
+
+/// What a server says about its steps in the list of events.
+impl Viewstamped {
+    /// It has just left a view, whose primary was `old_primary` if that view had begun.
+    fn tell_view_change(&self, old_primary: Option<NodeId>) -> Sentence {
+        let view = self.disk.view;
+        match old_primary {
+            Some(primary) if primary == self.id => reason!(
+                "majority-silent"(view),
+                "no longer hears from a majority, and starts a view change to view {view}"
+            ),
+            Some(primary) => reason!(
+                "primary-silent"(view, primary),
+                "stops waiting for its primary {primary}, and starts a view change to view {view}"
+            ),
+            None => reason!(
+                "view-change-stalled"(view),
+                "stops waiting for view {} to begin, and starts a view change to view {view}",
+                view - 1
+            ),
+        }
+    }
+
+    fn tell_logs_missing(&self, needed: usize) -> Sentence {
+        reason!(
+            "logs-collected"(view = self.disk.view, logs = self.offers.len() as u64, needed = needed as u64),
+            "has {logs} of the {needed} logs that it needs to begin view {view}"
+        )
+    }
+
+    fn tell_view_built(&self) -> Sentence {
+        let nodes: NodeSet = self.offers.iter().map(|(id, _)| *id).collect();
+        let entries = self.disk.log.len() as u64;
+        reason!(
+            "view-built"(view = self.disk.view, nodes = nodes.to_string(), entries),
+            "builds view {view} from the logs of {}: the most recent of them {}",
+            nodes,
+            extent(entries)
+        )
+    }
+
+    /// Why it ignores a message of this view or an earlier one.
+    fn tell_too_late(&self, view: u64) -> Sentence {
+        let own = self.disk.view;
+        if view < own {
+            reason!("view-passed"(view, own), "ignores it: it has left view {view} for view {own}")
+        } else if self.leader().is_some() {
+            reason!("view-begun"(view), "ignores it: view {view} has already begun")
+        } else {
+            reason!("view-change-known"(view), "ignores it: it has already joined the view change to view {view}")
+        }
+    }
+
+    /// Says what [`Viewstamped::append`] is about to do with so many entries after the first `from`.
+    fn explain_append(&self, from: usize, count: usize, context: &mut Context<Self>) {
+        let own = self.disk.log.len() as u64;
+        let last = (from + count) as u64;
+        let is_heartbeat = count == 0;
+        if is_heartbeat {
+            return;
+        }
+        if from as u64 > own {
+            context.explain_detail(|| {
+                reason!(
+                    "entries-after-gap"(missing = own + 1),
+                    "ignores the entries: it lacks entry {missing} before them"
+                )
+            });
+        } else if last <= own {
+            context.explain_detail(|| reason!("entries-known"(last), "stores nothing: it already has entry {last}"));
+        } else {
+            context.explain(|| reason!("log-extended"(last), "stores the log up to entry {last}"));
+        }
+    }
+}
+
+/// How long a log is, as the end of a sentence.
+fn extent(entries: u64) -> String {
+    if entries == 0 { "is empty".to_string() } else { format!("ends at entry {entries}") }
 }
 
 impl Node for Viewstamped {
@@ -218,7 +302,9 @@ impl Node for Viewstamped {
         if self.is_primary() && self.is_heard(context) {
             self.prepare(context);
         } else {
+            let old_primary = self.leader();
             self.begin_view(self.disk.view + 1, context);
+            context.explain(|| self.tell_view_change(old_primary));
         }
     }
 
@@ -230,6 +316,8 @@ impl Node for Viewstamped {
         if !is_known {
             self.append(self.disk.log.len(), &[Entry { epoch: self.disk.view, request }], context);
             self.prepare(context);
+        } else {
+            context.explain_detail(known_request);
         }
     }
 
@@ -243,7 +331,16 @@ impl Node for Viewstamped {
 
     fn deliver(&mut self, from: NodeId, message: Message, context: &mut Context<Self>) {
         match message {
-            Message::StartViewChange { view } if view > self.disk.view => self.begin_view(view, context),
+            Message::StartViewChange { view } if view > self.disk.view => {
+                self.begin_view(view, context);
+                let primary = self.primary(view);
+                context.explain(|| {
+                    reason!(
+                        "view-change-joined"(view, primary),
+                        "joins the view change: it sends its log to {primary}, the primary of view {view}"
+                    )
+                });
+            }
             Message::DoViewChange { view, disk } => {
                 if view > self.disk.view {
                     self.begin_view(view, context);
@@ -251,36 +348,61 @@ impl Node for Viewstamped {
                 // Once the view has begun, a late log is of no use.
                 if view == self.disk.view && self.leader().is_none() {
                     self.offer(from, disk, context);
+                } else {
+                    context.explain_detail(|| self.tell_too_late(view));
                 }
             }
             Message::StartView { view, log, committed } if self.misses(view) => {
                 self.disk.view = view;
                 self.adopt(log, committed, context);
+                let entries = self.disk.log.len() as u64;
+                context.explain(|| {
+                    reason!(
+                        "view-entered"(view, entries),
+                        "enters view {view} as a backup, with the primary's log, which {}",
+                        extent(entries)
+                    )
+                });
                 context.send(from, Message::PrepareOk { view, stored: self.disk.log.len() });
                 self.set_timer(context);
             }
             Message::GetState { view } if view == self.disk.view && self.is_primary() => {
+                context.explain(|| reason!("log-sent"(view), "sends it the log of view {view}"));
                 let Disk { ref log, committed, .. } = self.disk;
                 context.send(from, Message::StartView { view, log: log.clone(), committed });
             }
             Message::Prepare { view, from: start, entries, committed } => {
                 if self.misses(view) {
+                    context.explain(|| {
+                        reason!("view-missed"(view), "asks for the log of view {view}, whose start it has missed")
+                    });
                     context.send(from, Message::GetState { view });
                 } else if view == self.disk.view {
+                    self.explain_append(start, entries.len(), context);
                     self.append(start, &entries, context);
                     self.disk.committed = self.disk.committed.max(committed.min(self.disk.log.len()));
                     context.send(from, Message::PrepareOk { view, stored: self.disk.log.len() });
                     self.set_timer(context);
+                } else {
+                    context.explain_detail(|| self.tell_too_late(view));
                 }
             }
             Message::PrepareOk { view, stored } if view == self.disk.view && self.is_primary() => {
                 let known = &mut self.stored[from.index()];
+                if stored <= *known {
+                    context.explain_detail(|| nothing_new(from, *known as u64));
+                }
                 *known = stored.max(*known);
                 self.heard.0.insert(from);
                 self.commit();
             }
+            Message::GetState { view } | Message::PrepareOk { view, .. } if view >= self.disk.view => context
+                .explain_detail(|| reason!("not-primary"(view), "ignores it: it is not the primary of view {view}")),
             // Messages of earlier views have no effect.
-            _ => {}
+            Message::StartViewChange { view }
+            | Message::StartView { view, .. }
+            | Message::GetState { view }
+            | Message::PrepareOk { view, .. } => context.explain_detail(|| self.tell_too_late(view)),
         }
     }
 

@@ -159,7 +159,7 @@ use crate::kv::{Command, Read, ShownKeys};
 use crate::protocol::view::{NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window};
 use crate::protocol::{
     self, AdminCommand, After, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant,
-    Mechanism, NodeChange, Protocol, ProtocolOption, StepContext, Topic,
+    Mechanism, NodeChange, Protocol, ProtocolOption, Remark, StepContext, Topic,
 };
 use crate::rng::Ratio;
 use crate::types::{ClientId, LogIndex, NodeId, NodeSet, Span};
@@ -430,6 +430,7 @@ impl Raft {
             fired!(out, Invalid);
             return out.note(Note::InvalidMessage { from, what });
         }
+        out.remark(|| self.why_ignored(config, from, &message).map(Remark::detail));
         if config.has_bug(RaftBug::TimerResetOnAnyRpc) && !self.is_leader() {
             self.reset_election_timer(config, out);
             self.report_timer_reset(from, &message, out);

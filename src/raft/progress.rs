@@ -199,9 +199,8 @@ impl Progress {
         has_advanced
     }
 
-    /// The follower has no entry at `prev`, or one of another term, and `may_match` is the last entry at which the logs
-    /// may match. Lowers `nextIndex` and returns true, unless the rejection is out of date.
-    pub(super) fn reject(&mut self, prev: LogIndex, may_match: LogIndex) -> bool {
+    /// Whether the follower's rejection of the entries after `prev` is still up to date.
+    pub(super) fn is_current_rejection(&self, prev: LogIndex) -> bool {
         let answers_current_attempt = match self.state {
             // Only the answer to the latest probe counts, or each duplicate would move `next` and send a probe again.
             ProgressState::Probe { .. } => prev == self.next.prev(),
@@ -209,7 +208,13 @@ impl Progress {
             ProgressState::Snapshot { .. } => false,
         };
         let has_matched_since = prev <= self.matched;
-        if !answers_current_attempt || has_matched_since {
+        answers_current_attempt && !has_matched_since
+    }
+
+    /// The follower has no entry at `prev`, or one of another term, and `may_match` is the last entry at which the logs
+    /// may match. Lowers `nextIndex` and returns true, unless the rejection is out of date.
+    pub(super) fn reject(&mut self, prev: LogIndex, may_match: LogIndex) -> bool {
+        if !self.is_current_rejection(prev) {
             return false;
         }
         // Whatever the hint says, go back at least one entry, but not into the part that is known to match.

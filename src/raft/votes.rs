@@ -41,6 +41,7 @@ impl Raft {
         }
 
         if let Some(why) = refusal {
+            out.remark(|| self.remark_on_own_vote(from, why));
             out.note(Note::VoteRefused { candidate: from, why, pre: false });
         } else {
             // Give the candidate time to win (§5.2). A refusal must not do this, or a candidate that cannot win would

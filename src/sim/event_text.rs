@@ -25,7 +25,7 @@
 
 use crate::kv::{Command, outcome_text};
 use crate::protocol::view::Weight::{self, Detail, Key, Story};
-use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark};
+use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark, RoleMark, RoleWord};
 use crate::protocol::{Answer, NodeName, Protocol, Reaction, Sentence, impl_part, node_id, reason, sentence};
 use crate::sim::{DiskOp, Flight, Links, LossReason, Payload, Rule, SEED, SimEvent, Step, StepEvent};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
@@ -61,7 +61,7 @@ impl<P: Protocol> StepEvent<P> {
     pub(crate) fn describe_with_kind(&self, name: NodeName<'_>) -> Option<About> {
         match self {
             StepEvent::Noted(node, note) => Some((Some((*node).into()), note.describe_with_kind())),
-            StepEvent::Sim(event) => event.describe(name),
+            StepEvent::Sim(event) => event.describe(name, leader_role(P::VOCABULARY.roles)),
             StepEvent::Delivered(Flight { id, payload: Payload::Protocol(message), .. }) => {
                 Some(describe_message(*id, message.kind(), None))
             }
@@ -88,7 +88,8 @@ fn receipt_with_reaction(message: &'static str, from: Process, reaction: &Reacti
 }
 
 impl SimEvent {
-    fn describe(&self, name: NodeName<'_>) -> Option<About> {
+    /// `leader` is the protocol's word for a node that leads.
+    fn describe(&self, name: NodeName<'_>, leader: &'static str) -> Option<About> {
         let about = |node: &NodeId| Some(Process::Node(*node));
         let (who, weight, text) = match self {
             SimEvent::Sent(_) | SimEvent::Flushed(_) => return None,
@@ -159,7 +160,7 @@ impl SimEvent {
                 (Some((*client).into()), Story, text)
             }
             SimEvent::RequestAnswered(client, request, node, answer) => {
-                let (weight, text) = describe_answer(&request.command, *node, answer);
+                let (weight, text) = describe_answer(&request.command, *node, answer, name, leader);
                 (Some((*client).into()), weight, text)
             }
         };
@@ -232,13 +233,23 @@ impl SimEvent {
     }
 }
 
+fn leader_role(roles: &[RoleWord]) -> &'static str {
+    roles.iter().find(|role| role.mark == RoleMark::Crown).map_or("leader", |role| role.name)
+}
+
 /// ` and loses 2 unflushed writes`, where `which` is the adjective.
 fn loses(writes: usize, which: &str) -> String {
     format!(" and loses {writes} {which} write{}", if writes == 1 { "" } else { "s" })
 }
 
 /// Describes the answer that a client has got from a node.
-fn describe_answer(command: &Command, node: NodeId, answer: &Answer) -> (Weight, Sentence) {
+fn describe_answer(
+    command: &Command,
+    node: NodeId,
+    answer: &Answer,
+    name: NodeName<'_>,
+    leader: &'static str,
+) -> (Weight, Sentence) {
     let text = match answer {
         Answer::Done(outcome) => {
             sentence!(
@@ -251,7 +262,17 @@ fn describe_answer(command: &Command, node: NodeId, answer: &Answer) -> (Weight,
         Answer::Redirect(Some(leader)) => {
             sentence!("request-redirected"(node, leader), "is redirected by {node} to {leader}")
         }
-        Answer::Redirect(None) => sentence!("request-rejected"(node), "is rejected by {node}, which knows no leader"),
+        // In Multi-Paxos, every process that can lead is called a leader.
+        Answer::Redirect(None) if name(node).starts_with(leader) => {
+            sentence!(
+                "request-rejected"(node),
+                "is rejected by {node}, which was not active and knew no active {}",
+                leader
+            )
+        }
+        Answer::Redirect(None) => {
+            sentence!("request-rejected"(node), "is rejected by {node}, which knows no {}", leader)
+        }
         Answer::Busy => sentence!("request-throttled"(node), "is rejected by {node}, which is overloaded"),
     };
     let ends_request = !matches!(answer, Answer::Redirect(_) | Answer::Busy);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::{Envelope, Member, Node};
 use crate::kv::{Outcome, Request, outcome_text};
 use crate::protocol::view::{ANY_MESSAGE, AppliedRequest, DescribeMessage, DescribeNote, EventText, Landmark, Weight};
-use crate::protocol::{Answer, Effects, TimerName};
+use crate::protocol::{Answer, Effects, Reaction, Remark, Sentence, TimerName};
 use crate::types::{NodeId, Spread};
 
 /// What a server knows of its cluster, and what it can do. All of it happens in order, after the function has returned.
@@ -116,6 +116,22 @@ impl<N: Node> Context<N> {
     /// Adds a sentence to the list of events: `votes for n2`. The page writes the name of the server in front of it.
     pub fn tell(&mut self, event: impl Into<String>) {
         self.effects.note_with(|| Note::Text(event.into()));
+    }
+
+    /// Says in the event of the current input what this server does about it, as a step that every schedule shows.
+    /// Unlike [`Context::tell`], this adds no event. The last call counts.
+    pub(crate) fn explain(&mut self, clause: impl FnOnce() -> Sentence) {
+        self.react(true, clause);
+    }
+
+    /// Like [`Context::explain`], for a detail such as an ignored message.
+    pub(crate) fn explain_detail(&mut self, clause: impl FnOnce() -> Sentence) {
+        self.react(false, clause);
+    }
+
+    fn react(&mut self, is_notable: bool, clause: impl FnOnce() -> Sentence) {
+        let node = Some(self.id);
+        self.effects.remark(|| Some(Remark::Reaction(Reaction { node, clause: clause(), is_notable })));
     }
 }
 

@@ -41,7 +41,7 @@ impl<N: Node> Member<N> {
         epoch: N::EPOCH,
         slots: "log",
         slot: "index",
-        committed: "commitIndex",
+        committed: N::COMMIT_WORDS.index,
         applied: "applied",
         next: "",
         matched: "",

@@ -67,6 +67,25 @@ fn a_reason_says_why_and_repeats_nothing() {
     assert!(slow.contains("That is longer than the election timeout"), "{slow}");
 }
 
+#[test]
+fn a_reason_about_a_field_of_a_node_is_a_sentence() {
+    let reason = |script: &str, condition: &str| {
+        let text =
+            format!("num_nodes = 3\nscript = '''\n{}\nask \"Q\" now {condition}\n'''", script.replace("; ", "\n"));
+        graded_questions(&scenario(&text))[0].choices[0].reason.clone()
+    };
+    assert_eq!(reason("timeout n1", "vote n1 = n2"), "n1 votes for itself.");
+    assert_eq!(reason("timeout n1", "vote n3 = n1"), "n3 has not voted in its term.");
+    assert_eq!(reason("timeout n1; at 200ms", "last n2 > 1"), "n2's log ends at index 1.");
+    assert_eq!(reason("timeout n1; at 200ms", "snapshot n2 = 1"), "n2 has no snapshot.");
+    assert_eq!(reason("timeout n1", "highest term = 2"), "n1 is in term 1.");
+
+    // n3's log ends before the part of the logs that a view shows.
+    let far_behind = "timeout n1; at 200ms crash n3; traffic on; when last n2 > 60 traffic off; crash n1; restart n3; \
+        timeout n2; deliver all n2->n3";
+    assert_eq!(reason(far_behind, "vote n3 = n2"), "n3 votes for n2: both logs end in term 1, and n2's is longer.");
+}
+
 /// Why entry `slot` is not committed after these steps, which follow n2's election in a cluster of five.
 fn why_uncommitted(slot: u64, steps: &str) -> String {
     let cluster = play_script("num_nodes=5 num_clients=1", &format!("timeout n2; settle; {steps}").replace("; ", "\n"));

@@ -227,6 +227,20 @@ kinds! {
     }
 }
 
+kinds! {
+    /// What a node does about a message, as far as any code decides on that.
+    enum ReactionData {
+        "view-built" => ViewBuilt { entries: u64 },
+    }
+}
+
+impl ReactionData {
+    /// None if the event with these values has no reaction, or one without a variant.
+    pub(crate) fn decode(values: &Values) -> Option<ReactionData> {
+        Field::read(values, "why")
+    }
+}
+
 /// The timers that stories tell apart. Each protocol names its own.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum TimerName {
@@ -354,7 +368,13 @@ mod tests {
     #[test]
     fn every_variant_and_field_exists() {
         assert_documented(EventData::FIELDS, "Events");
-        for fields in [ElectionReason::FIELDS, RefusalReason::FIELDS, MismatchReason::FIELDS, SkipReason::FIELDS] {
+        for fields in [
+            ElectionReason::FIELDS,
+            RefusalReason::FIELDS,
+            MismatchReason::FIELDS,
+            SkipReason::FIELDS,
+            ReactionData::FIELDS,
+        ] {
             assert_documented(fields, "Reasons");
         }
     }

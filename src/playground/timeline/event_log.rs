@@ -64,6 +64,11 @@ impl LoggedEvent {
     pub(crate) fn node(&self) -> Option<NodeId> {
         self.line.who?.node()
     }
+
+    /// Whether it is the arrival of a message, and says what the receiver does about it.
+    pub(crate) fn explains_arrival(&self) -> bool {
+        self.data == EventData::MessageReceived && self.values.get("why").is_some()
+    }
 }
 
 /// See the fields of [`LoggedEvent`].

@@ -28,7 +28,7 @@ mod tree;
 
 pub(crate) use branch::RoleStep;
 pub(crate) use epoch_colors::EpochColor;
-pub(crate) use event_data::{ElectionReason, EventData, RefusalReason, SkipReason};
+pub(crate) use event_data::{ElectionReason, EventData, ReactionData, RefusalReason, SkipReason};
 // Only `story` needs these.
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 pub(crate) use event_data::{MismatchReason, TimerName};

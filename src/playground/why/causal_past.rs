@@ -232,7 +232,7 @@ impl StepRecord {
     }
 
     /// The text of the step in a chain, without a full stop, and the section of the paper that describes it. That text
-    /// consists of the main events, or else of the step as a script writes it.
+    /// consists of the main events, if there are any.
     fn text_and_section(&self, name: &dyn Fn(Process) -> String) -> (String, &'static str) {
         let text_of = |event: &LoggedEvent| match (event.line.who, &event.data) {
             (Some(who), _) => format!("{} {}", name(who), event.line.event.text),
@@ -242,7 +242,21 @@ impl StepRecord {
         };
         let section = self.main_events(None).map(|event| event.line.event.section).find(|section| !section.is_empty());
         let texts: Vec<String> = self.main_events(None).map(text_of).collect();
-        let text = if texts.is_empty() { format!("`{}`", self.text) } else { texts.join("; ") };
+        let text = if texts.is_empty() { self.text_without_events(name) } else { texts.join("; ") };
         (text, section.unwrap_or(""))
+    }
+
+    /// Words a step that the event list leaves out.
+    fn text_without_events(&self, name: &dyn Fn(Process) -> String) -> String {
+        match (self.arrived.first(), self.participants.first()) {
+            (Some(MessageId { from, to, .. }), _) => {
+                let what = if from.node().is_none() { "a request" } else { "a late answer" };
+                format!("{} receives {what} from {}", name(*to), name(*from))
+            }
+            (None, Some(node)) if self.text.starts_with("flush ") => {
+                format!("{} finishes a write to disk", name(*node))
+            }
+            _ => format!("`{}`", self.text),
+        }
     }
 }

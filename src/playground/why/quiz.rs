@@ -11,7 +11,7 @@ use super::run::{History, Run};
 use super::source::ExplainSource;
 use super::votes::word_vote;
 use super::wording;
-use crate::playground::timeline::{EventData, RefusalReason};
+use crate::playground::timeline::EventData;
 use crate::protocol::{Point, claim, node_id};
 use crate::types::NodeId;
 
@@ -126,7 +126,6 @@ fn word_fact(run: &Run<'_>, topic: QuizTopic, fact: &Finding) -> Claim {
     let claim = wording::claim(run, fact);
     let clearer_text = match fact {
         WouldRefuse(tried) => wording::supposed_refusal(run, tried),
-        Quoted(quote) if matches!(topic, QuizTopic::MissingVote { .. }) => own_vote_text(quote),
         Quoted(quote) => slot_chosen_text(quote),
         _ => None,
     };
@@ -145,20 +144,10 @@ fn word_indirect_commit(quote: &Quote, slot: u64) -> Option<Claim> {
     (last != slot).then(|| Claim::new("", &sentence, &node_id))
 }
 
-/// A full sentence for the event that a slot is chosen, whose text in the event list is too terse to stand alone.
+/// A short sentence for the event that a slot is chosen, whose text in the event list is too long for a question.
 fn slot_chosen_text(quote: &Quote) -> Option<String> {
     let EventData::SlotChosen { slot, accepted, of: acceptors } = quote.data else { return None };
     Some(format!("Slot {slot} is chosen: {accepted} of {acceptors} acceptors have accepted its command."))
-}
-
-/// The text of a refusal by a node that has voted for itself. The event list says "n2 … has already voted for n2",
-/// because a node's notes do not know whose they are.
-fn own_vote_text(refusal: &Quote) -> Option<String> {
-    let EventData::VoteRefused { candidate, why: RefusalReason::AlreadyVoted { other }, .. } = refusal.data else {
-        return None;
-    };
-    let voter = refusal.who?.node().filter(|voter| *voter == other)?;
-    Some(format!("{voter} refuses to vote for {candidate}: it has already voted for itself in this term."))
 }
 
 fn refuses_vote_for(fact: &Finding, node: NodeId) -> bool {

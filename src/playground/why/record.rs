@@ -143,7 +143,7 @@ impl Record {
         self.requests.observe(cluster.clients(), Stamp { at: step.at, steps: step.number });
         for step_event in cluster.events() {
             match step_event {
-                StepEvent::Delivered(flight) => step.arrived.push(flight.id),
+                StepEvent::Delivered(flight) => step.add_arrival(flight.id, cluster.last_remark()),
                 StepEvent::Lost(flight, why) => {
                     let is_link_cut = cluster.network().links.get(flight.id.from, flight.id.to).cut;
                     step.add_loss(flight.id, *why, is_link_cut);

@@ -6,7 +6,7 @@ use crate::playground::timeline::{ElectionReason, EventData, LoggedEvent, Refusa
 use crate::protocol::view::{
     AppliedRequest, DescribeNote, Description, Landmark, LeadAttempt, MessageKind, Slot, Weight,
 };
-use crate::protocol::{AdminCommand, Answer, Remark};
+use crate::protocol::{AdminCommand, Answer, Remark, Sentence};
 use crate::sim::{LossReason, SimEvent};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process, Time};
 
@@ -74,6 +74,8 @@ pub(super) struct StepRecord {
     /// The elections that nodes started or won.
     pub lead_attempts: Vec<(NodeId, LeadAttempt)>,
     pub refusals: Vec<NodeRefusal>,
+    /// Why a node ignored a client's request. The arrival of a request has no event that could say so.
+    pub request_ignored: Option<Sentence>,
     /// The rules that nodes followed.
     pub rules: Vec<Rule>,
     /// Requests that nodes applied or answered.
@@ -349,6 +351,14 @@ impl StepRecord {
         self.lead_attempts.extend(note.lead_attempt().map(|attempt| (node, attempt)));
         if note.is_refusal() {
             self.refusals.push(NodeRefusal { node, description: note.describe_with_kind().reworded(remark), rule });
+        }
+    }
+
+    /// Records that a message has arrived, with the remark of the step.
+    pub(super) fn add_arrival(&mut self, message: MessageId, remark: Option<&Remark>) {
+        self.arrived.push(message);
+        if let (Process::Client(_), Some(Remark::Reaction(reaction))) = (message.from, remark) {
+            self.request_ignored = Some(reaction.clause.clone());
         }
     }
 

@@ -6,6 +6,7 @@ use std::cmp::Ordering;
 
 use super::log_end::LogEnd;
 use super::run::Run;
+use super::step_record::StepIndex;
 use crate::protocol::{Sentence, claim};
 use crate::types::{NodeId, NodeSet};
 
@@ -27,14 +28,18 @@ pub(super) fn word_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Sent
 fn compare_at_vote(run: &Run<'_>, voter: NodeId, candidate: NodeId) -> Option<(&'static str, String)> {
     // A node grants its vote again if the request is repeated, but the logs at the first time decided it.
     let vote = run.record.last_step(|step| step.vote_granted_by(voter).is_some_and(|vote| !vote.is_repeated))?;
-    let at_vote = run.view_after(vote)?;
-    let term = at_vote.card(voter).epoch_number();
+    let term = run.view_after(vote)?.card(voter).epoch_number();
 
     // The request describes the candidate's log as it was when the election started.
     let start =
         run.record.election_starts(NodeSet::only(candidate), 0..run.end()).rfind(|start| start.epoch == term)?;
-    let at_start = run.view_after(start.step)?;
-    Some(compare_logs(candidate, LogEnd::of(candidate, &at_start), LogEnd::of(voter, &at_vote)))
+    Some(compare_logs(candidate, log_end_after(run, start.step, candidate)?, log_end_after(run, vote, voter)?))
+}
+
+fn log_end_after(run: &Run<'_>, step: StepIndex, node: NodeId) -> Option<LogEnd> {
+    // The usual view shows the end of the longest log, which a much shorter one does not reach.
+    let last_slot = run.view_after(step)?.card(node).node.last_slot;
+    Some(LogEnd::of(node, &*run.view_of_slot_after(step, last_slot.max(1))?))
 }
 
 /// How the candidate's log (`theirs`) compares with the voter's (`own`): as the value `logs` of the claim, and as the

@@ -6,6 +6,7 @@ use crate::kv::Request;
 use crate::protocol::{Answer, Breach, HarmlessIf};
 use crate::protocols::multi_paxos::bugs::PaxosBug;
 use crate::protocols::multi_paxos::config::STEP_DOWN;
+use crate::protocols::multi_paxos::note::remark_on_choice;
 use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Accepted, Ballot, Config, Disk, Kind, Message, Note, Out, SlotId, Timer, Write};
 use crate::quorum::majority;
@@ -324,6 +325,7 @@ impl Leader {
             return;
         }
         let request = proposal.request.clone();
+        out.remark(|| Some(remark_on_choice(slot, *ballot, &request.command, proposal.accepted, config.acceptors)));
         open.remove(&slot);
         out.note(Note::Chosen { slot, accepted, of: config.acceptors, needed });
         self.learned.choose(slot, request.clone(), out);

@@ -27,6 +27,7 @@ mod acceptor;
 mod bugs;
 mod config;
 mod fingerprint;
+mod ignored;
 mod invariants;
 mod leader;
 mod message;
@@ -58,7 +59,7 @@ use crate::kv::{Command, Request, ShownKeys};
 use crate::protocol::view::{CommitWords, NodeView, Quorum, Vocabulary, Window};
 use crate::protocol::{
     Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
-    TimerName, Topic,
+    Remark, TimerName, Topic,
 };
 use crate::types::{ClientId, NodeId, NodeSet};
 
@@ -233,6 +234,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn handle(&mut self, config: &Config, input: Input<Self>, out: &mut Effects<Self>) {
+        out.remark(|| self.why_ignored(&input).map(Remark::detail));
         match (self, input) {
             (MultiPaxos::Acceptor(acceptor), Input::Deliver { from, message }) => {
                 acceptor.receive(from, message, out);

@@ -2,10 +2,12 @@
 
 use std::sync::Arc;
 
-use crate::kv::{Outcome, Request, schedule_text};
+use crate::kv::{Command, Outcome, Request, schedule_text};
 use crate::protocol::view::{AppliedRequest, DescribeNote, Description, EventText, Landmark, LeadAttempt, Weight};
-use crate::protocol::{Value, impl_part, node_id, sentence};
+use crate::protocol::{Remark, Value, impl_part, node_id, sentence};
 use crate::protocols::multi_paxos::{Ballot, SlotId};
+use crate::quorum::majority;
+use crate::types::NodeSet;
 
 /// An event in a process.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -156,15 +158,15 @@ impl DescribeNote for Note {
             Note::Prepares { ballot, acceptors } => {
                 sentence!(
                     "prepare-sent"(ballot, acceptors),
-                    "Phase 1: sends Prepare({ballot}) to {acceptors} acceptors"
+                    "starts Phase 1: it sends Prepare({ballot}) to {acceptors} acceptors"
                 )
             }
-            Note::Promised { ballot } => sentence!("ballot-promised"(ballot), "PREPARE {ballot} -> promised"),
+            Note::Promised { ballot } => sentence!("ballot-promised"(ballot), "promises ballot {ballot}"),
             Note::Accepted { slot, ballot } => {
-                sentence!("slot-accepted"(slot, ballot), "ACCEPT for slot {slot} -> accepted")
+                sentence!("slot-accepted"(slot, ballot), "accepts the proposal for slot {slot} in ballot {ballot}")
             }
             Note::Rejected { ballot, promised } => {
-                sentence!("ballot-rejected"(ballot, promised), "ballot {ballot} -> rejected: {promised} is promised")
+                sentence!("ballot-rejected"(ballot, promised), "rejects ballot {ballot}: it has promised {promised}")
             }
             Note::Leads { ballot, promises, of, open } => sentence!(
                 "ballot-won"(ballot, promises, of, open),
@@ -177,15 +179,15 @@ impl DescribeNote for Note {
             ),
             Note::Proposes { slot, request } => {
                 let command = &request.command;
-                sentence!("slot-proposed"(slot, command), "Phase 2 for slot {slot}: proposes `{command}`")
+                sentence!("slot-proposed"(slot, command), "proposes `{command}` for slot {slot} in Phase 2")
             }
             Note::Chosen { slot, accepted, of, needed } => sentence!(
                 "slot-chosen"(slot, accepted, of, needed),
-                "Phase 2 for slot {slot}: {accepted}/{of} accepted ({needed} needed)"
+                "learns that slot {slot} is chosen: {accepted} of {of} acceptors have accepted its command"
             ),
             Note::GivesUp { slot, request, accepted, needed } => sentence!(
                 "slot-failed"(slot, accepted, needed, command = request.command),
-                "Phase 2 for slot {slot}: has only {accepted} of the {needed} acceptances in time, so it answers \
+                "has only {accepted} of the {needed} acceptances for slot {slot} in time, so it answers \
                  `{command}` with \"consensus failed\""
             ),
             Note::Asks { from, applied } => sentence!(
@@ -204,7 +206,7 @@ impl DescribeNote for Note {
             }
             Note::Applied { slot, request, outcome } => {
                 let result = schedule_text(&request.command, outcome);
-                sentence!("slot-applied"(slot, result), "slot {slot}: {result}")
+                sentence!("slot-applied"(slot, result), "applies slot {slot}: {result}")
             }
         };
         use Weight::{Detail, Key, Story};
@@ -221,6 +223,17 @@ impl DescribeNote for Note {
         };
         Description { weight, section, landmark, sentence: text }
     }
+}
+
+/// Adds to [`Note::Chosen`] which command is chosen, and which `nodes` among so many acceptors have accepted it.
+pub(super) fn remark_on_choice(slot: SlotId, ballot: Ballot, command: &Command, nodes: NodeSet, of: u8) -> Remark {
+    let accepted = nodes.len();
+    let needed = majority(u32::from(of));
+    Remark::Rewording(sentence!(
+        "slot-chosen"(slot, accepted, of, needed, command, ballot, nodes = nodes.to_string()),
+        "learns that `{command}` is chosen for slot {slot}: a majority, {}, accepted it in ballot {ballot}",
+        nodes
+    ))
 }
 
 impl_part!(Ballot);

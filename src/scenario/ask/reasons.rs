@@ -1,7 +1,7 @@
 //! The reason for one choice of a question: what "Why?" says about its condition, cut down to a sentence or two.
 
 use crate::playground::why::{Claim, Question, QuizTopic};
-use crate::playground::{Explanations, Playground};
+use crate::playground::{self, Explanations, Playground};
 use crate::protocol::{Sentence, claim, node_id};
 use crate::scenario::{Condition, NodeField};
 use crate::types::{NodeId, NodeSet};
@@ -15,10 +15,50 @@ pub(super) fn explain(
     let (holds, seen) = condition.observe(cluster)?;
     // `not leader n2` has the same reasons as `leader n2`.
     let reason = claims_about(&condition.subject(cluster), cluster, why)?;
-    if reason.is_empty() {
-        return Ok((holds, only_claim(&claim!("note"(), "{}.", seen))));
+    if !reason.is_empty() {
+        return Ok((holds, reason));
     }
-    Ok((holds, reason))
+    // What `expect` says about a field repeats the words of the script, as in `vote n1 is n1`.
+    let text = match condition.observe_field(cluster) {
+        Some((voter, NodeField::Vote, vote)) => return Ok((holds, explain_vote(voter, &vote, why)?)),
+        Some((node, field, value)) => describe_field(cluster, node, field, &value)?,
+        None => seen,
+    };
+    Ok((holds, only_claim(&claim!("note"(), "{}.", text))))
+}
+
+/// Says for whom a node has voted in its term. The `vote` can also be `none`.
+fn explain_vote(voter: NodeId, vote: &str, why: &Explanations<'_>) -> Result<Vec<Claim>, String> {
+    match vote.parse() {
+        Ok(candidate) => why.quiz_reason(QuizTopic::Vote { voter, candidate }),
+        Err(_) => Ok(only_claim(&claim!("not-voted"(node = voter), "{node} has not voted in its term."))),
+    }
+}
+
+/// `n2's log ends at index 3`, in the words of the protocol.
+fn describe_field(cluster: &Playground, node: NodeId, field: NodeField, value: &str) -> Result<String, String> {
+    let words = playground::card(&cluster.settings().protocol).map_err(|why| why.to_string())?.words;
+    let slot = words.slot;
+    Ok(match (field, value) {
+        (NodeField::Term, "none") if words.epoch.is_empty() => format!("{node} has no term"),
+        (NodeField::Term, "none") => format!("{node} has no {}", words.epoch),
+        (NodeField::Term, _) => format!("{node} is in {} {value}", words.epoch),
+        (NodeField::Last, "0") => format!("{node}'s log is empty"),
+        (NodeField::Last, _) => format!("{node}'s log ends at {slot} {value}"),
+        (NodeField::First, _) => format!("{node}'s log begins at {slot} {value}"),
+        (NodeField::Snapshot, "none") => format!("{node} has no snapshot"),
+        (NodeField::Snapshot, _) => format!("{node}'s snapshot ends at {slot} {value}"),
+        (NodeField::Applied, "0") => format!("{node} has applied nothing"),
+        (NodeField::Applied, _) => format!("{node} has applied its log up to {slot} {value}"),
+        // Words such as `chosen` are no nouns.
+        (NodeField::Commit, _) if words.committed.ends_with("Index") => {
+            format!("{node}'s {} is {value}", words.committed)
+        }
+        (NodeField::Commit, "0") => format!("{node} knows of no commit"),
+        (NodeField::Commit, _) => format!("{node} knows that its log is committed up to {slot} {value}"),
+        (NodeField::Role, _) => format!("{node}'s role is {value}"),
+        (NodeField::Vote, _) => format!("{node}'s vote is for {value}"),
+    })
 }
 
 /// What "Why?" can say about a condition. Empty if no question fits the condition.

@@ -63,6 +63,17 @@ impl Condition {
         formula.map_or_else(|| self.clone(), |formula| formula.plain)
     }
 
+    /// If the condition is about a field of a node: that node, the field and its value. For `highest`, it is the node in
+    /// which the field is highest.
+    pub(in crate::scenario) fn observe_field(&self, cluster: &Playground) -> Option<(NodeId, NodeField, String)> {
+        let Formula { plain: Condition::Node(node, field, _), is_highest, .. } = self.formula(cluster).ok()? else {
+            return None;
+        };
+        let view = self.view_for(cluster);
+        let card = if is_highest { highest_node(&view, field) } else { view.nodes.get(node.index()) }?;
+        Some((card.id, field, field.value(card)))
+    }
+
     fn formula(&self, cluster: &Playground) -> Result<Formula, String> {
         match self {
             Condition::ByRole(text) => Formula::read(text, cluster.brief_view(Some(1), ShownKeys::None).roles()),
@@ -162,8 +173,12 @@ fn check_highest(view: &View, node: NodeId, field: NodeField, expected: &str) ->
         NodeField::Commit => "the highest commitIndex".to_string(),
         _ => format!("highest {}", field.name()),
     };
-    let highest = view.nodes.iter().max_by_key(|card| field.number(&field.value(card)));
+    let highest = highest_node(view, field);
     compare_field(view, highest.map_or_else(|| node_card(view, node), Ok)?, field, expected, &subject)
+}
+
+fn highest_node(view: &View, field: NodeField) -> Option<&NodeCard> {
+    view.nodes.iter().max_by_key(|card| field.number(&field.value(card)))
 }
 
 fn compare_field(

@@ -68,6 +68,12 @@ function readStep(session, event) {
   return step;
 }
 
+/** The events that can also say what their node does about them, in the value `why`. */
+const INPUTS = ['message-received', 'timer-fired', 'timer-triggered', 'restarted'];
+
+/** @param {EventLine} event */
+const hasReaction = ({ kind, values }) => INPUTS.includes(kind) && values.why !== undefined;
+
 /**
  * An event as a whole sentence. Ask for several events in their order, which needs only one replay.
  *
@@ -76,6 +82,11 @@ function readStep(session, event) {
  * @param {Pick<import('../../core/texts/languages.js').Language, 'translate'>} [language]
  */
 export function wordEvent(session, event, language = ENGLISH) {
+  if (hasReaction(event)) {
+    // A caption would leave the reaction out, so English gets the event's own text, as for a kind without a template.
+    const { sentence, event: source } = englishCaption({ ...event, kind: 'note' }, session.view);
+    return language.translate(sentence, { ...source, kind: event.kind });
+  }
   const caption = readStep(session, event)?.events.find(({ number }) => number === event.number)?.saying;
   const words = englishCaption(caption ?? event, session.view);
   return language.translate(words.sentence, words.event);

@@ -11,6 +11,7 @@ use std::ops::Range;
 
 use super::cite;
 use crate::kv::Command;
+use crate::playground::timeline::ReactionData;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::finding::{Absence, Silence};
 use crate::playground::why::run::MAX_REPLAYS;
@@ -18,7 +19,7 @@ use crate::playground::why::{
     Account, ElectionEvent, Facts, Finding, IndexChange, LoggedRequest, Run, Situation, StepIndex, kind,
 };
 use crate::protocol::view::Slot;
-use crate::protocol::{Mechanism, Point, Topic};
+use crate::protocol::{Mechanism, Point, Topic, claim};
 use crate::types::{NodeId, NodeSet};
 
 /// Fewer ballots are also preempted when several processes start at once, and one of them wins for good.
@@ -183,6 +184,26 @@ fn explain_disruption_by_minority(run: &Run<'_>, account: &mut Account, during: 
     }
 }
 
+/// Quotes how a view was built before the step `before`: the first one whose log lacked a committed entry, or else the
+/// last one since a disk lost its data.
+pub(crate) fn explain_unsafe_view_change(run: &Run<'_>, account: &mut Account, before: StepIndex) -> Option<()> {
+    let steps = run.record.steps[..=before].iter().enumerate();
+    let built: Vec<_> = steps
+        .filter_map(|(index, step)| {
+            let event = step.event(kind!(MessageReceived))?;
+            let ReactionData::ViewBuilt { entries } = ReactionData::decode(&event.values)?;
+            Some((index, event, entries))
+        })
+        .collect();
+    let lacks_commit =
+        |index: StepIndex, entries: u64| run.record.commit_step(entries + 1).is_some_and(|at| at < index);
+    let follows_loss = |index: StepIndex| run.record.steps[..index].iter().any(|step| step.loses_disk());
+    let too_short = built.iter().find(|(index, _, entries)| lacks_commit(*index, *entries));
+    let &(index, event, _) = too_short.or(built.last().filter(|(index, ..)| follows_loss(*index)))?;
+    account.add_and_cite(index, Finding::quote(run.step(index), event));
+    Some(())
+}
+
 /// What kept a node from a majority throughout these steps. Only interventions can change that.
 fn find_lasting_absence(run: &Run<'_>, node: NodeId, during: Range<StepIndex>) -> Option<Absence> {
     let absence_in = |view: &DetailedView| match view.card(node) {
@@ -260,6 +281,11 @@ fn find_abort(run: &Run<'_>, removal: &IndexChange, matches: &dyn Fn(&Slot) -> b
 
 // ---------------------------------------------------------------------------------------------------- timestamps
 
+/// What the protocol says about the writes of other nodes that this one lacks.
+pub(crate) fn find_missing_writes(run: &Run<'_>, node: NodeId) -> Vec<Finding> {
+    ask_protocol(run, Topic::MissingWrites(node))
+}
+
 /// In a store in which the last write wins: for a write, finds the one that has won over it. For a get, finds why its
 /// result has won over one of the last two writes.
 pub(crate) fn find_write_conflict(run: &Run<'_>, request: &LoggedRequest) -> Option<Finding> {
@@ -269,7 +295,8 @@ pub(crate) fn find_write_conflict(run: &Run<'_>, request: &LoggedRequest) -> Opt
 }
 
 /// In a store in which the highest timestamp wins, finds the write that has won over `write`: on the node that answered
-/// `read` at that time or, without a read, on any running node now.
+/// `read` at that time or, without a read, on any running node now. If the node that answered `read` did not have the
+/// write yet, finds that instead.
 pub(crate) fn find_winning_write(
     run: &Run<'_>,
     write: &LoggedRequest,
@@ -289,7 +316,17 @@ pub(crate) fn find_winning_write(
     match read {
         Some(read) => {
             let (node, read_step) = find_only_arrival(run, read)?;
-            Facts::from(history.claims_after(read_step, comparison_on(node))?).list.pop()
+            let mut claims = history.claims_after(read_step, comparison_on(node))?;
+            if claims.timestamp < Some(timestamp) {
+                let at = run.step(run.record.index_of_step(read_step)?).at;
+                let (_, origin) = timestamp;
+                let claim = claim!(
+                    "write-not-received"(node, command = write.request.command, origin, at),
+                    "When the get arrived at {at}, {node}'s copy lacked `{command}`, which was sent to {origin}."
+                );
+                claims.add("", claim);
+            }
+            Facts::from(claims).list.pop()
         }
         None => run.view.running().find_map(|card| ask_protocol(run, comparison_on(card.id)).pop()),
     }

@@ -4,7 +4,8 @@ use crate::playground::timeline::EventData;
 use crate::playground::why::mechanisms::{cite, faults};
 use crate::playground::why::subjects::lag;
 use crate::playground::why::{Diagnosis, Facts, Finding, Run, StepIndex};
-use crate::types::MessageId;
+use crate::protocol::{Point, Statement, claim};
+use crate::types::{MessageId, Process};
 
 /// Fails if the message is neither in flight nor in the record.
 pub(super) fn diagnose(run: &Run<'_>, id: MessageId) -> Result<Diagnosis, String> {
@@ -28,10 +29,28 @@ pub(super) fn diagnose(run: &Run<'_>, id: MessageId) -> Result<Diagnosis, String
     } else if let Some(index) = arrived_or_lost {
         if arrived_or_lost == arrival {
             facts.add(Finding::MessageArrived { id, at: run.step(index).at });
+            facts.add(find_reaction(run, id, index));
         }
         cite::note_events(run, &mut facts, index);
     }
     Ok(Diagnosis::new(run, arrival.and_then(|index| lag::account_for_late_copy(run, index)), facts))
+}
+
+/// What the receiver did about a message that arrived in the step `index`, such as why it ignored it.
+fn find_reaction(run: &Run<'_>, id: MessageId, index: StepIndex) -> Option<Finding> {
+    let step = run.step(index);
+    let sentence = match id.to {
+        // Every answer to a client's running request has an event.
+        Process::Client(client) if step.events.is_empty() => claim!(
+            "answer-too-late"(client, id),
+            "{client} ignored it, because it was no longer waiting for an answer to that request."
+        ),
+        Process::Node(node) if id.from.node().is_none() => {
+            claim!("request-ignored"(node, id), "{node} {why}.").because(step.request_ignored.clone()?)
+        }
+        _ => return step.events.iter().find(|event| event.explains_arrival()).map(|event| Finding::quote(step, event)),
+    };
+    Some(Finding::Stated(Point::Other, Statement { section: "", sentence }))
 }
 
 /// Notes what made a process send a message in the step `index`, or that the network duplicated it there.

@@ -87,6 +87,7 @@ fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
     }
     facts.add(Finding::Role(node));
     facts.add_all(other_protocols::find_blocked_nodes(run, NodeSet::only(node)));
+    facts.add_all(other_protocols::find_missing_writes(run, node));
     facts.add(find_followed_leader(card));
     if let Some(tally) = &card.node.tally {
         let Tally { voters, granted, refused, .. } = *tally;

@@ -41,6 +41,10 @@ pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
     if let Some(refusal) = step.vote_refusals().find(|refusal| refusal.voter == node) {
         account.situation = Situation::Ordinary("vote-refused");
         explain_refused_vote(run, &mut account, &refusal, index);
+        let has_just_started = refusal.event.values.get("started") == Some(&Value::Bool(true));
+        if has_just_started && let Some((restart, _)) = run.record.last_event_of(node, kind!(Restarted), index) {
+            cite::quote_step(run, &mut account, restart);
+        }
     } else if step.has_at(node, kind!(StaleAppend)) {
         explain_later_term(run, &mut account, node, index);
     } else if step.has_at(node, kind!(LogMismatch)) {
@@ -65,12 +69,6 @@ fn explain_refused_vote(
     let is_for_log = refusal.reason.is_about_log();
     if is_for_log {
         missed_entries::explain_first_missed_commit(run, account, candidate, index);
-    }
-
-    if refusal.event.values.get("started") == Some(&Value::Bool(true))
-        && let Some((restart, _)) = record.last_event_of(refusal.voter, kind!(Restarted), index)
-    {
-        cite::quote_step(run, account, restart);
     }
 
     if refusal.is_pre_vote {

@@ -1,6 +1,6 @@
 //! The run has broken a guarantee. Only its first violation is explained.
 
-use crate::playground::why::mechanisms::{cite, election, missed_entries, serving, timeouts};
+use crate::playground::why::mechanisms::{cite, election, missed_entries, other_protocols, serving, timeouts};
 use crate::playground::why::{Account, Facts, Finding, Run, Situation, Stamp, StepIndex, first_fact, kind};
 use crate::protocol::Mechanism;
 
@@ -26,6 +26,7 @@ pub(crate) fn account_for_violation(run: &Run<'_>, facts: &Facts) -> Option<Acco
         explain_unsafe_win(run, facts, &mut account, step);
         explain_stale_read(run, &mut account, step);
         explain_double_vote(run, &mut account, step);
+        other_protocols::explain_unsafe_view_change(run, &mut account, step);
     }
     if first_fact!(facts, ReadByLease { .. }).is_some() {
         cite::add_rule(run, &mut account, Mechanism::Lease);

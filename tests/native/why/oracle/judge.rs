@@ -127,7 +127,8 @@ impl<'a> Judge<'a> {
 
     /// Whether the claim is true. `None` if it has no judge, or the history lacks what it refers to.
     fn verdict(&mut self) -> Option<bool> {
-        self.judge_entry()
+        self.judge_reaction()
+            .or_else(|| self.judge_entry())
             .or_else(|| self.judge_future())
             .or_else(|| self.judge_logs())
             .or_else(|| self.judge_state())

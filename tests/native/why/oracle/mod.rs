@@ -16,6 +16,7 @@ mod logs;
 mod mechanisms;
 mod notes;
 mod reach;
+mod reactions;
 mod replicas;
 mod requests;
 mod retired;

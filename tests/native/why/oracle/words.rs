@@ -32,6 +32,9 @@ impl Judge<'_> {
         let without_counts = COUNTS.iter().fold(claim.text.clone(), |text, count| text.replace(count, ""));
         let has_epochs = ["raft", "multi_paxos", "viewstamped"].contains(&protocol);
         let has_other_role = ["viewstamped", "two_phase_commit"].contains(&protocol);
+        // The participants of two-phase commit vote too, on transactions.
+        let is_own_word = |word: &str| protocol == "two_phase_commit" && is_quote && ["vote", "votes"].contains(&word);
+        let has_raft_word = RAFT_WORDS.split(' ').any(|word| says(word) && !is_own_word(word));
         [
             (says("will") && !is_quote, "it promises progress"),
             (
@@ -44,7 +47,7 @@ impl Judge<'_> {
                 without_counts.to_lowercase().contains("none") && !is_quote && claim.kind != "message-content",
                 "`none` stands for a name",
             ),
-            (protocol != "raft" && RAFT_WORDS.split(' ').any(says), "it has a word of Raft"),
+            (protocol != "raft" && has_raft_word, "it has a word of Raft"),
             (protocol != "multi_paxos" && says("acceptor"), "it has a word of Multi-Paxos"),
             (!has_epochs && says("epoch"), "the protocol has no epochs"),
             (has_other_role && says("leader") && !is_quote, "the protocol has its own word for a leader"),

@@ -5,6 +5,7 @@
 
 import { accountClaims } from './accounts.js';
 import { experimentClaims, listed } from './experiments.js';
+import { protocolClaims } from './protocol-claims.js';
 import { rounded } from './times.js';
 import { GUARANTEES, violationDetail } from './violations.js';
 
@@ -261,6 +262,7 @@ const MESSAGES = { request: 'Die Anfrage', answer: 'Die Antwort', message: 'Die 
 export const claims = {
   ...accountClaims,
   ...experimentClaims,
+  ...protocolClaims,
 
   mechanism: ({ name, protocol }) => MECHANISMS[`${protocol}`]?.[`${name}`] ?? MECHANISMS.any[`${name}`],
 

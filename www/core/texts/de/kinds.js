@@ -1,6 +1,7 @@
 // Events and refusals of the simulation in German, by the kinds of docs/kinds.md. See `translateKind` in by-kind.js.
 
 import { describeLinks } from './experiments.js';
+import { reactions } from './reactions.js';
 import { rounded } from './times.js';
 
 /** @typedef {import('../phrases.js').Values} Values */
@@ -33,10 +34,14 @@ const WORDS = {
   local: 'Er hat keinen anderen Server gefragt, also kann der Wert veraltet sein.',
 };
 const timer = (/** @type {Values} */ values) => (values.timer === 'election' ? 'Wahl-Timer' : 'Timer „{timer}“');
+const timeout = (/** @type {Values} */ values) =>
+  values.why ? '{who} {why}.' : `Der ${timer(values)} von {who} läuft ab.`;
 const nodes = (/** @type {Values} */ values) => (values.nodes === 'all' ? 'allen Servern' : '{nodes}');
 
 /** @type {import('../phrases.js').Kinds} */
 export const kinds = {
+  ...reactions,
+
   // Machines.
   crashed: ({ lost }) =>
     lost
@@ -44,7 +49,7 @@ export const kinds = {
       : '{who} stürzt ab. Er behält nur, was auf seiner Platte steht.',
   'write-torn': '{who} stürzt ab, während er auf seine Platte schreibt.',
   panicked: 'Das Programm von {who} bricht ab: {text}',
-  restarted: '{who} startet neu, mit den Daten auf seiner Platte.',
+  restarted: ({ why }) => `{who} startet neu${why ? ' und {why}' : ', mit den Daten auf seiner Platte'}.`,
   started: '{who} startet mit einer leeren Platte.',
   paused: '{who} ist angehalten.',
   resumed: '{who} läuft weiter.',
@@ -60,9 +65,9 @@ export const kinds = {
         : ''
     }.`,
   'seed-set': 'Zufallszahlen kommen ab jetzt aus dem Seed {seed}.',
-  'timer-fired': (values) => `Der ${timer(values)} von {who} läuft ab.`,
+  'timer-fired': timeout,
   'timer-triggered': (values) =>
-    values.timer === 'heartbeat' ? '{who} schickt allen einen Heartbeat.' : `Der ${timer(values)} von {who} läuft ab.`,
+    values.timer === 'heartbeat' && !values.why ? '{who} schickt allen einen Heartbeat.' : timeout(values),
   'timers-aligned': 'Alle Timer laufen gleichzeitig ab, wenn sich vorher kein Leader meldet.',
   'timers-spread': 'Die Timer laufen nacheinander ab, wenn sich vorher kein Leader meldet.',
   'admin-command-received': '{who} bekommt den Befehl `{command}`.',
@@ -76,7 +81,7 @@ export const kinds = {
     values.links === 'all' ? 'Alle Verbindungen sind getrennt.' : `${link(values)} ist getrennt.`,
   'links-healed': (values) => `${values.links === 'all' ? 'Das Netz' : link(values)} funktioniert wieder.`,
   'link-rule-set': (values) => `${WORDS[`${values.rule}`]} ist ${describeLinks(values)} jetzt {value}.`,
-  'message-received': '{who} bekommt {message} von {from}.',
+  'message-received': ({ why }) => `{who} bekommt {message} von {from}${why ? ' und {why}' : ''}.`,
   'message-held': '{who} ist angehalten und liest die Nachricht von {from} erst später.',
   'message-delayed': 'Die Nachricht von {from} an {to} kommt {by} später an.',
   'message-duplicated': 'Die Nachricht von {from} an {to} wird verdoppelt.',
@@ -164,7 +169,7 @@ export const kinds = {
   'request-expired': '{who} bekommt eine Antwort: {command} → session expired.',
   'request-failed': '{who} bekommt eine Antwort: {command} → consensus failed.',
   'request-redirected': '{who} wird von {node} an {leader} verwiesen.',
-  'request-rejected': '{who} wird von {node} abgewiesen, denn das kennt keinen Leader.',
+  'request-rejected': '{who} wird von {node} abgewiesen, denn dort ist kein aktiver Leader bekannt.',
   'request-throttled': '{who} wird von {node} abgewiesen, denn das ist überlastet.',
   'redirect-sent': '{who} verweist einen Client an seinen Leader {leader}.',
   'redirect-failed': '{who} kennt keinen Leader, an den er einen Client verweisen könnte.',
@@ -216,7 +221,8 @@ export const kinds = {
   'ballot-preempted': '{who} gibt sein Ballot auf, denn {higher} ist höher.',
   'slot-proposed': '{who} schlägt in Phase 2 `{command}` für Slot {slot} vor.',
   'slot-accepted': '{who} nimmt den Vorschlag für Slot {slot} an.',
-  'slot-chosen': '{who} weiß, dass Slot {slot} entschieden ist: {accepted} von {of} haben angenommen.',
+  'slot-chosen': ({ command }) =>
+    `{who} weiß, dass Slot {slot} entschieden ist: {accepted} von {of} haben ${command ? '`{command}` in Ballot {ballot} ' : ''}angenommen.`,
   'slot-failed': '{who} gibt `{command}` auf: Er hat rechtzeitig nur {accepted} von {needed} nötigen Zusagen.',
   'slot-waiting': '{who} kennt den Befehl von Slot {slot}, wartet aber auf Slot {missing}.',
   'slots-requested': '{who} fragt nach den Befehlen ab Slot {first}.',

@@ -275,7 +275,7 @@ export const narration = {
   'message-delayed': 'A message from {from} to {to} is delayed by {by}.',
   'message-duplicated': 'A message from {from} to {to} is duplicated.',
   'message-received': '{who} receives {message} from {from}.',
-  'timer-triggered': '{who}’s {timer} timer runs out.',
+  'timer-triggered': ({ why }) => `{who}’s ${why ? '' : '{timer} '}timer runs out.`,
   'admin-command-received': 'An operator gives {who} the command `{command}`.',
   cargo: payload,
   'heartbeats-sent': ({ count }) => `{who} sends ${count === 1 ? 'a heartbeat' : 'a round of heartbeats'}.`,
@@ -323,7 +323,8 @@ export const narration = {
   'request-failed': '{who} hears that a server has stopped waiting for `{command}` to be chosen.',
   'request-timed-out': '{who} gets no answer from {node}, and tries again.',
   'request-redirected': '{node} isn’t the leader, so it redirects {who} to {leader}.',
-  'request-rejected': '{node} doesn’t know of a leader, so it turns {who} away.',
+  'request-rejected': ({ node }) =>
+    `{node} ${/^leader/.test(`${node}`) ? 'isn’t active' : 'doesn’t know of a leader'}, so it turns {who} away.`,
   'request-throttled': '{node} is overloaded, so it turns {who} away.',
   'read-round-started': 'Before it answers the read, {who} checks that it still leads.',
   uncommitted: ({ lacking, isJoint }) => {
