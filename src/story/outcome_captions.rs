@@ -7,7 +7,7 @@ use super::caption::{Caption, CaptionTarget};
 use super::describe::SceneContext;
 use super::highlights::{Highlight, Memory, Rank};
 use super::situation::lacking_majority;
-use super::tracked_write::is_retry;
+use super::tracked_write::{TrackedWrite, is_retry};
 use crate::playground::Playground;
 use crate::playground::outcomes::{Candidate, Outcome};
 use crate::playground::timeline::EventData;
@@ -199,10 +199,13 @@ fn name_votes(caption: Caption, candidates: &[Candidate]) -> Caption {
         .with("isTie", &candidates.iter().all(|candidate| candidate.votes.len() == max_votes))
 }
 
-/// Names the first command among the entries, of which there is at least one, and counts those that don't repeat it.
+/// Names the first command among the entries, of which there is at least one, and counts the others.
 fn name_discarded(caption: Caption, node: NodeId, entries: &[Slot], view: &View) -> Caption {
     let entry = entries.iter().find(|entry| entry.kind == SlotKind::Command).unwrap_or(&entries[0]);
-    let others = entries.iter().filter(|other| other.text != entry.text).count() as u64;
+    // A write is named by its value, which covers its retries. Any other entry is named by its index.
+    let is_write = TrackedWrite::of(entry).is_some();
+    let is_named = |other: &Slot| if is_write { other.text == entry.text } else { other.index == entry.index };
+    let others = entries.iter().filter(|other| !is_named(other)).count() as u64;
 
     let repeats_it = |other: &Slot| other.epoch.number > entry.epoch.number && other.text == entry.text;
     let mut committed = view.nodes.iter().flat_map(|card| &card.node.slots).filter(|other| other.committed);

@@ -158,3 +158,11 @@ test('a stale read names both values, or the entries if the value is the same', 
     assert.equal((await playOn()).at(-1).sentence, `Stale read: ${expected}`);
   }
 });
+
+test('a caption counts all the entries that a server discards, even if they look alike', async () => {
+  const given = 'given.n1.log = "1 3"\ngiven.n2.log = "1 3"\ngiven.n3.log = "1 2 2"';
+  const { act, playOn } = await openNarrated(`num_nodes = 3\ntraffic = false\n${given}\nscript = 'say "Given."'`);
+  await act('timeout n1');
+  const told = await playOn('write-removed');
+  assert.equal(told.at(-1).sentence, 'n3 discards the uncommitted entry 2 from term 2, and 1 more entry.');
+});
