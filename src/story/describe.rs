@@ -6,6 +6,7 @@
 
 use super::caption::{Caption, CaptionTarget};
 use super::highlights::{Highlight, Rank};
+use super::other_protocols::OtherProtocol;
 use super::payload::name_payload;
 use super::situation::{lacking_majority, sides};
 use super::tracked_write::{Fate, TrackedWrite, is_retry};
@@ -17,7 +18,7 @@ use crate::playground::timeline::{EventData, LoggedEvent, RefusalReason};
 use crate::playground::view::lookup::{entry_of, epoch_of, node_of, nodes_where};
 use crate::playground::view::{DetailedView, MessageCard, View, WINDOW};
 use crate::protocol::Value;
-use crate::protocol::view::{Slot, SlotKind, client_command};
+use crate::protocol::view::{RoleMark, Slot, SlotKind, client_command};
 use crate::quorum::majority;
 use crate::sim::{LastAnswer, Step};
 use crate::types::{NodeId, NodeSet, Process};
@@ -100,6 +101,10 @@ impl Highlight {
             // Requests and logs.
             EventData::RequestSent { ref request, .. } => {
                 caption.into_kind("client-asks").with_command(request.as_ref())
+            }
+            EventData::RequestRedirected => with_leader_role(caption, context),
+            EventData::RequestRejected { .. } if !self.view.is_raft => {
+                with_leader_role(caption.into_kind("turned-away"), context)
             }
             EventData::EntryProposed { ref command, index } => self
                 .describe_append(caption, command.as_ref(), index, context)
@@ -247,14 +252,14 @@ impl Highlight {
 
         // A name such as `leader 1` tells the role already, and lost writes are the greater news.
         let card = context.before.nodes.iter().find(|card| subjects.contains(card.id));
-        let was_leader = card.is_some_and(|card| card.node.role == "leader" && card.name == card.id.to_string());
+        let was_leader = card.is_some_and(|card| card.node.mark == RoleMark::Crown && card.name == card.id.to_string());
         let is_clean_crash = *event == EventData::Crashed { lost: 0 };
         if !is_clean_crash || !was_leader {
             return caption;
         }
         match self.orphaned_write(self.event.node(), context) {
             Some(write) => write.counted_in(caption.into_kind("leader-crashed-early")),
-            None => caption.into_kind("leader-crashed"),
+            None => with_leader_role(caption.into_kind("leader-crashed"), context),
         }
     }
 
@@ -513,6 +518,14 @@ impl Highlight {
             }
             _ => caption,
         }
+    }
+}
+
+/// Lets the sentence call the leader what its protocol calls it.
+fn with_leader_role(caption: Caption, context: SceneContext<'_>) -> Caption {
+    match OtherProtocol::of(context.cluster) {
+        Some(protocol) => protocol.name_role(caption),
+        None => caption,
     }
 }
 

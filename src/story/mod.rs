@@ -55,6 +55,7 @@
 //! | `breaches` | the steps in which an injected bug makes a difference |
 //! | `payload` | what a message carries that somebody drops or delivers |
 //! | `situation` | how things stand: majorities, leaders, rest |
+//! | `other_protocols` | their words for the leader, and what they wait for |
 //! | `narration`, `caption` | the sentence as data, and the step with which it becomes true |
 //! | `pointing` | what the sentence points at |
 //! | `step_captions` | the same sentences for each event of a step, for the Lab |
@@ -71,6 +72,7 @@ mod describe;
 mod events;
 mod highlights;
 mod narration;
+mod other_protocols;
 mod outcome_captions;
 mod payload;
 mod pointing;

@@ -8,6 +8,7 @@ use serde::Serialize;
 use super::caption::Caption;
 use super::describe::{SceneContext, describe_silent_steps};
 use super::highlights::{Highlight, Memory};
+use super::other_protocols::OtherProtocol;
 use super::outcome_captions::NewOutcome;
 use super::pointing::pointer_of;
 use super::situation::describe_situation;
@@ -45,7 +46,16 @@ impl Narration {
     /// For what has happened by itself. `shown` has a view before the steps that the scene shows, and one after each.
     pub(super) fn new(highlight: Option<&Highlight>, context: SceneContext<'_>, shown: &[DetailedView]) -> Narration {
         let retries = context.cluster.retries();
-        let states: Vec<Caption> = shown.iter().map(|view| describe_state(view, context, &retries)).collect();
+        let protocol = OtherProtocol::of(context.cluster);
+        let state_in = |view: &DetailedView| match &protocol {
+            Some(protocol) => protocol.describe_situation(view),
+            None => describe_raft_state(view, context, &retries),
+        };
+        let describe = |highlight: &Highlight| {
+            let abort = protocol.as_ref().and_then(|protocol| protocol.describe_abort(highlight, shown));
+            abort.unwrap_or_else(|| highlight.caption(context))
+        };
+        let states: Vec<Caption> = shown.iter().map(state_in).collect();
 
         // The sentence becomes true in the first view that has its event, or else after the last change of state.
         let first_true = match highlight {
@@ -59,10 +69,7 @@ impl Narration {
         let holds_until_cue =
             |first: &&Caption| cue.is_some() && states[..position].iter().all(|state| state == *first);
         Narration {
-            caption: highlight.map_or_else(
-                || describe_state(context.after, context, &retries),
-                |highlight| highlight.caption(context),
-            ),
+            caption: highlight.map_or_else(|| state_in(context.after), describe),
             is_state: highlight.is_none_or(|highlight| !highlight.is_major()),
             cue,
             meanwhile: states.first().filter(holds_until_cue).cloned(),
@@ -108,7 +115,7 @@ impl Narration {
 }
 
 /// How things stand in one view. The fate of the tracked write comes first, because the reader has been waiting for it.
-fn describe_state(view: &DetailedView, context: SceneContext<'_>, retries: &[Retry]) -> Caption {
+fn describe_raft_state(view: &DetailedView, context: SceneContext<'_>, retries: &[Retry]) -> Caption {
     if let Some(fate) = context.tracked_write.as_ref().and_then(|write| write.describe_fate(view, retries)) {
         return fate;
     }

@@ -72,11 +72,16 @@ pub(super) fn are_nodes_at_rest(view: &View, since: Time) -> bool {
     })
 }
 
+/// The running leader of the highest epoch.
+pub(super) fn newest_leader(view: &View) -> Option<&NodeCard> {
+    view.running().filter(|card| card.is_leader()).min_by_key(|card| Reverse(epoch_of(&card.node)))
+}
+
 /// How things stand. Of all that is true, it says what stands most in the way of a client.
 pub(super) fn describe_situation(view: &DetailedView) -> Caption {
     let client = waiting_client(view);
     let waiting = client.map(|id| Value::Process(Process::Client(id)));
-    let leader = view.running().filter(|card| card.is_leader()).min_by_key(|card| Reverse(epoch_of(&card.node)));
+    let leader = newest_leader(view);
     match (client, leader) {
         _ if view.running().next().is_none() => Caption::new("none-runs").with_optional("client", waiting),
         _ if is_stuck(view) => {
@@ -85,7 +90,7 @@ pub(super) fn describe_situation(view: &DetailedView) -> Caption {
         (Some(client), _) => Caption::new("client-waits").about(client),
         (None, Some(leader)) => describe_leadership(view, leader).about(leader.id),
         (None, None) if view.is_raft => Caption::new("election-due"),
-        (None, None) => describe_without_leader(view),
+        (None, None) => compare_stores(view),
     }
 }
 
@@ -109,12 +114,9 @@ fn describe_no_majority(view: &DetailedView) -> Caption {
     Caption::new("no-majority").with("cause", &cause).with("running", &count).with("of", &all.len())
 }
 
-/// A protocol with neither logs nor quorums never has a leader, so what matters there is whether the stores agree.
-fn describe_without_leader(view: &View) -> Caption {
-    if view.last_slot > 0 || view.running().any(|card| !card.node.quorums.is_empty()) {
-        return Caption::new("nobody-leads");
-    }
-    let are_equal = are_all_equal(view.running().map(|card| &card.node.store));
+/// What matters in a protocol that never has a leader.
+fn compare_stores(view: &View) -> Caption {
+    let are_equal = are_all_equal(view.running().filter_map(|card| card.node.store.as_ref()));
     if are_equal {
         Caption::new("stores-equal")
     } else {
@@ -123,7 +125,7 @@ fn describe_without_leader(view: &View) -> Caption {
 }
 
 /// How the leader of the highest epoch stands: first against its rivals, then with its followers.
-fn describe_leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
+pub(super) fn describe_leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
     let other_with =
         |mark| view.running().find(|card| card.id != leader.id && card.node.mark == mark).map(|card| card.id);
     if let Some(old) = other_with(RoleMark::Crown) {
@@ -150,7 +152,7 @@ fn describe_leadership(view: &DetailedView, leader: &NodeCard) -> Caption {
 }
 
 /// Whom an undisputed leader reaches: enough of its voters, some nodes, or all of them, perhaps with equal logs.
-fn describe_followers(view: &View, NodeCard { id, node: leader, .. }: &NodeCard) -> Caption {
+fn describe_followers(view: &DetailedView, NodeCard { id, node: leader, .. }: &NodeCard) -> Caption {
     let all = nodes_where(view, |_| true);
     let reached = view.reached_by(*id);
     if let [voters] = leader.quorums[..]
@@ -171,10 +173,16 @@ fn describe_followers(view: &View, NodeCard { id, node: leader, .. }: &NodeCard)
     if all.len() == 1 {
         return Caption::new("runs-alone");
     }
-    let last_digests = view.nodes.iter().filter_map(|card| card.node.slots.last()).map(|slot| &slot.digest);
-    let are_logs_equal =
-        are_all_equal(last_digests) && are_all_equal(view.nodes.iter().map(|card| card.node.last_slot));
-    Caption::new(if view.last_slot > 0 && are_logs_equal { "leads-equal" } else { "leads-all" })
+    Caption::new(if view.last_slot > 0 && are_logs_equal(view) { "leads-equal" } else { "leads-all" })
+}
+
+/// Raft's logs are equal if their ends are (§5.3), whereas those of Multi-Paxos can have gaps.
+fn are_logs_equal(view: &DetailedView) -> bool {
+    let logs = || view.nodes.iter().map(|card| &card.node);
+    let are_ends_equal = are_all_equal(logs().map(|log| log.last_slot))
+        && are_all_equal(logs().filter_map(|log| log.slots.last()).map(|slot| &slot.digest));
+    let digests = logs().map(|log| log.slots.iter().map(|slot| &slot.digest).collect::<Vec<_>>());
+    are_ends_equal && (view.is_raft || are_all_equal(digests))
 }
 
 fn are_all_equal<T: PartialEq>(mut items: impl Iterator<Item = T>) -> bool {

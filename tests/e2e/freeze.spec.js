@@ -82,7 +82,7 @@ const OUTCOMES = {
   'is lost, and comes back only as the client’s retry': {
     keeper: 'n2',
     epoch: 2,
-    words: /a=4 was lost: n5 won without it. Only the client’s retry brought it back/,
+    words: /a=4 is the client’s retry. The entry from term 1 was lost: n5 won without it/,
   },
 };
 

@@ -238,7 +238,7 @@ test('Multi-Paxos is stuck without a majority of its acceptors', async () => {
   await act('crash n1');
   assert.equal(inGerman(scenes.current), 'Leader 1 führt und erreicht 4 der anderen Server.');
   const last = (await act('crash n2')).at(-1);
-  assert.equal(last, 'No server can reach a majority of the acceptors, so nothing can be committed.');
+  assert.equal(last, 'No server can reach a majority of the acceptors, so nothing can be chosen.');
   assert.equal(scenes.current.ending, 'stuck');
   assert.match((await act('put c1 y 2')).at(-1), /of the acceptors, so client 1 must wait/);
 });

@@ -31,7 +31,7 @@ function expectedVerdict({ nodes }) {
   const isLost = writes[0].epoch.number > 1;
   if (isLost && leaders.length > 1)
     return `Without a majority, n3 never committed or acknowledged a=4. The client’s retry at ${id} succeeded.`;
-  if (isLost) return `The entry a=4 was lost: ${id} won without it. Only the client’s retry brought it back.`;
+  if (isLost) return `The committed a=4 is the client’s retry. The entry from term 1 was lost: ${id} won without it.`;
   // With a no-op, the new leader can answer before the client tries again.
   const verdict = `The entry a=4 survived: ${id} had it and won.`;
   if (writes.length === 1) return `${verdict} A later entry got it committed.`;
@@ -82,7 +82,7 @@ test('it is lost if a server without it wins, and only the retry brings the valu
       'n1 discards the uncommitted a=4 from term 1, where n2’s log differs.',
       'n2 commits the retry of a=4. The first attempt can never be committed.',
       'Client 1 hears that a=4 is stored.',
-      'The entry a=4 was lost: n2 won without it. Only the client’s retry brought it back.',
+      'The committed a=4 is the client’s retry. The entry from term 1 was lost: n2 won without it.',
     ],
   );
   // The crashed leader still has the entry, but later actions have other stories.
@@ -134,7 +134,7 @@ test('a retry is still tied to its lost entry after the network has healed', asy
   await act('put c2 b 5 to leader');
   await playOn('write-ruled-out');
   await act('heal');
-  assert.match((await playOn()).at(-1).sentence, /a=4 was lost: .* Only the client’s retry brought it back/);
+  assert.match((await playOn()).at(-1).sentence, /^The committed a=4 is the client’s retry\. .* term 1 was lost/);
 });
 
 test('a disconnected client gets no captions, and the stage does not wait for it', async () => {

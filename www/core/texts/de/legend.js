@@ -5,6 +5,7 @@
 export const legend = {
   'picture: server': 'Server',
   preparing: 'bereitet vor',
+  waiting: 'wartet',
   'The color stands for its term.': 'Die Farbe steht für seine Amtszeit.',
   'The color stands for its ballot.': 'Die Farbe steht für seinen Ballot.',
   'The color stands for its view.': 'Die Farbe steht für seine View.',

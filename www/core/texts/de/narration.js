@@ -13,6 +13,14 @@ const entries = (/** @type {Values} */ { first, last }) =>
     ? 'Eintrag {first}'
     : `die Einträge {first} ${Number(last) - Number(first) > 1 ? 'bis' : 'und'} {last}`;
 
+/** A user's protocol keeps its own word. */
+const role = (/** @type {Values} */ { leaderRole = 'leader' }) =>
+  ({ leader: 'Leader', primary: 'Primary', coordinator: 'Koordinator' })[`${leaderRole}`] ?? '{leaderRole}';
+
+const hasOwnRole = (/** @type {Values} */ { leaderRole = 'leader' }) => leaderRole !== 'leader';
+
+const leads = (/** @type {Values} */ values) => (hasOwnRole(values) ? `ist ${role(values)}` : 'führt');
+
 /** @param {Values} values */
 function committed(values) {
   const { content, first, last, joint, isRefused, lacking, verb } = values;
@@ -59,9 +67,10 @@ function staleRead({ key, found, value }) {
 }
 
 /** @param {Values} values */
-function noMajority({ cause, running, client, hasLeader }) {
+function noMajority({ cause, running, client, hasLeader, leaderRole }) {
   const why = `Nur {running} von {of} Servern ${running === 1 ? 'läuft' : 'laufen'}: keine Mehrheit`;
-  const result = client ? 'muss {client} warten' : hasLeader ? 'wird nichts bestätigt' : 'gewinnt niemand eine Wahl';
+  const undecided = `wird nichts ${cause === 'role' ? 'entschieden' : 'bestätigt'}`;
+  const result = client ? 'muss {client} warten' : hasLeader || leaderRole ? undecided : 'gewinnt niemand eine Wahl';
   return `${cause === 'count' ? why : `Kein Server erreicht eine Mehrheit${cause === 'role' ? ' der Acceptors' : ''}`}, also ${result}.`;
 }
 
@@ -88,10 +97,9 @@ function lost(values) {
     const retry = values.isRetried ? ' Die Wiederholung bei {who} gelang.' : '';
     return `Ohne Mehrheit hat {oldLeader} den ${writeEntry(values)} weder bestätigt noch zugesagt.${retry}`;
   }
-  const afterward = values.isRetried
-    ? 'Erst die Wiederholung des Clients brachte ihn zurück.'
-    : 'Er war nie bestätigt.';
-  return `Der ${writeEntry(values)} ging verloren: {who} gewann ohne ihn. ${afterward}`;
+  const verdict = 'aus Amtszeit {oldTerm} ging verloren: {who} gewann ohne ihn.';
+  if (values.isRetried) return `Der bestätigte ${writeEntry(values)} ist die Wiederholung. Der ${verdict}`;
+  return `Der ${writeEntry(values)} ${verdict} Er war nie bestätigt.`;
 }
 
 const commandOrEntry = (/** @type {Values} */ values) => (values.key === false ? 'Eintrag {index}' : command(values));
@@ -104,7 +112,10 @@ function splitVote({ votes, isTie, winner }) {
 }
 
 /** @param {Values} values */
-function twoLeaders({ count = 2, who, winner }) {
+function twoLeaders(values) {
+  const { count = 2, who, winner, leaderRole } = values;
+  if (hasOwnRole(values)) return `{who} ist jetzt ${role(values)}, aber {old} hält sich noch dafür.`;
+  if (leaderRole) return '{who} führt jetzt, aber {old} glaubt noch, selbst zu führen.';
   const latest = winner === who ? '{who} gewinnt Amtszeit {wonTerm}' : '{who} führt jetzt';
   if (count !== 2) return `{count} Leader: ${latest}, aber {old} glauben noch, selbst zu führen.`;
   return `Zwei Leader: ${latest}, aber {old} glaubt noch, selbst zu führen.`;
@@ -233,7 +244,7 @@ const breach = (words) => (values) =>
 
 /** @type {import('../phrases.js').Kinds} */
 export const narration = {
-  'leader-crashed': 'Der Leader {who} stürzt ab.',
+  'leader-crashed': (values) => `Der ${role(values)} {who} stürzt ab.`,
   'several-crashed': '{nodes} stürzen ab.',
   'several-restarted': '{nodes} starten neu, mit den Daten auf ihren Platten.',
   'several-started': 'Die neuen Server {nodes} starten mit leeren Platten.',
@@ -282,6 +293,8 @@ export const narration = {
     (['', ' Eine weitere Anfrage wartet.'][Number(values.queued)] ?? ' {queued} weitere Anfragen warten.'),
   'burst-answered': burstAnswered,
   queued: (values) => `{who} sendet eine Anfrage nach der anderen, also muss ${command(values)} warten.`,
+  'turned-away': (values) =>
+    `{node} weiß nicht, wer ${hasOwnRole(values) ? `${role(values)} ist` : 'führt'}, und weist {who} ab.`,
   'request-expired': '{who} hört, dass seine Sitzung abgelaufen ist.',
   'request-failed': '{who} hört, dass ein Server nicht mehr auf die Entscheidung über `{command}` wartet.',
   uncommitted: ({ lacking, isJoint }) => {
@@ -300,6 +313,7 @@ export const narration = {
         ? 'Beide Mehrheiten stimmen zu, also braucht {who} nur noch eine: von {voters}.'
         : `{who} ändert die Mitglieder zu {voters}${needed ? ': Die Mehrheit liegt bei {needed}' : ''}.`,
   proposed: (values) => `{who} schlägt ${command(values)} für Slot {slot} vor.`,
+  'slot-failed': '{who} wartet nicht länger auf eine Mehrheit, aber `{command}` kann noch entschieden werden.',
   'slot-applied': '{who} führt Slot {slot} aus.',
 
   'split-vote': splitVote,
@@ -345,20 +359,37 @@ export const narration = {
   'write-survived': survived,
   'write-lost': lost,
 
+  'needs-all-votes': ({ hasRequest }) =>
+    hasRequest
+      ? 'Der Koordinator {who} muss auf die Stimmen aller Server warten, erreicht aber {nodes} nicht.'
+      : 'Der Koordinator {who} erreicht {nodes} nicht, braucht zum Schreiben aber die Stimmen aller Server.',
+  'aborted-without-vote': (values) =>
+    `{coordinator} wartete vergeblich auf eine Stimme und brach ${command(values)} ab. Ohne Antwort versucht {who} es erneut.`,
+  'coordinator-absent': ({ isPaused, blocked }) =>
+    `Der Koordinator {who} ist ${isPaused ? 'angehalten' : 'ausgefallen'}` +
+    (blocked
+      ? '. Ohne seine Entscheidung geht es für {blocked} weder vor noch zurück.'
+      : ', und kein Server kann ihn ersetzen.'),
+  'view-change-open': 'Ein View-Wechsel läuft: View {view} hat noch keinen Primary.',
+
   'none-runs': ({ client }) => `Kein Server läuft, also ${client ? 'muss {client} warten' : 'geschieht nichts'}.`,
   'no-majority': noMajority,
   'client-waits': '{who} wartet noch auf seine Antwort.',
-  'nobody-leads': 'Im Moment ist kein Server Leader.',
+  'nobody-leads': (values) =>
+    `Im Moment ${hasOwnRole(values) ? `ist kein Server ${role(values)}` : 'führt kein Server'}${values.client ? ', und {client} wartet noch' : ''}.`,
   'election-due': 'Die Server müssen einen Leader wählen.',
   'stores-equal': 'Alle laufenden Server haben dieselben Werte.',
   'stores-differ': 'Die Server haben verschiedene Werte.',
-  believes: '{who} glaubt noch zu führen.',
-  'leads-minority': '{who} führt noch, erreicht aber keine Mehrheit.',
-  'leads-despite': ({ isInVain }) => `{who} führt, und {seeker} bittet${isInVain ? ' vergeblich' : ''} um Stimmen.`,
-  'leads-enough': '{who} ist Leader mit {count} von {of} Servern: Das ist noch eine Mehrheit.',
-  'leads-equal': '{who} führt, und alle Logs sind gleich.',
-  'leads-all': '{who} führt und erreicht alle anderen Server.',
-  'leads-some': '{who} führt und erreicht {count} der anderen Server.',
+  believes: (values) =>
+    hasOwnRole(values) ? `{who} hält sich noch für den ${role(values)}.` : '{who} glaubt noch zu führen.',
+  'leads-minority': (values) =>
+    `{who} ${hasOwnRole(values) ? `ist noch ${role(values)}` : 'führt noch'}, erreicht aber keine Mehrheit.`,
+  'leads-despite': ({ isInVain, leaderRole }) =>
+    `{who} führt, und {seeker} bittet${isInVain ? ' vergeblich' : ''} um ${leaderRole ? 'Versprechen' : 'Stimmen'}.`,
+  'leads-enough': (values) => `{who} ist ${role(values)} mit {count} von {of} Servern: Das ist noch eine Mehrheit.`,
+  'leads-equal': (values) => `{who} ${leads(values)}, und alle Logs sind gleich.`,
+  'leads-all': (values) => `{who} ${leads(values)} und erreicht alle anderen Server.`,
+  'leads-some': (values) => `{who} ${leads(values)} und erreicht {count} der anderen Server.`,
   'leads-members': '{who} führt und erreicht alle anderen Mitglieder.',
   'runs-alone': '{who} läuft und wartet auf Anfragen.',
 };

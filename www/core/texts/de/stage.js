@@ -87,13 +87,17 @@ export const glossary = {
   ],
   committed: [
     /bestätig(?:t|te|ten|ter|en)/,
-    'Ein bestätigter Eintrag ist endgültig: Eine Mehrheit hat ihn, und kein späterer Leader kann ihn entfernen.',
+    'Ein bestätigter Eintrag ist endgültig. In Raft hat ihn eine Mehrheit, und kein späterer Leader kann ihn entfernen.',
     'bestätigt',
   ],
   leader: [/Leaders?/, 'Der Leader nimmt alle Schreibzugriffe an und schickt sie den anderen Servern.', 'Leader'],
   follower: [/Followers?/, 'Ein Follower kopiert, was der Leader schickt.', 'Follower'],
   candidate: [/Kandidat(?:en)?/, 'Ein Kandidat bittet die anderen um ihre Stimmen, um Leader zu werden.', 'Kandidat'],
-  vote: [/Stimmen?/, 'Jeder Server hat eine Stimme pro Amtszeit. Ein Kandidat braucht eine Mehrheit.', 'Stimme'],
+  vote: [
+    /Stimmen?/,
+    'In Raft hat jeder Server eine Stimme pro Amtszeit. Ein Kandidat braucht eine Mehrheit.',
+    'Stimme',
+  ],
   log: [
     /Logs?/,
     'Ein Log listet die Schreibzugriffe der Reihe nach auf. Jeder Server hat sein eigenes, und der Leader gleicht sie an.',

@@ -19,6 +19,15 @@ const writeAsSubject = (/** @type {Values} */ { verb }) =>
 const entries = (/** @type {Values} */ { first, last }) =>
   first === last ? 'entry {first}' : `entries {first} ${Number(last) - Number(first) > 1 ? 'to' : 'and'} {last}`;
 
+/** Raft's captions have no `leaderRole`. In Multi-Paxos, the servers that wait for their turn are leaders, too. */
+const role = (/** @type {Values} */ { leaderRole = '' }) =>
+  leaderRole === 'leader' ? 'active leader' : `${leaderRole}` || 'leader';
+
+/** Whether the protocol has a word of its own, so that "leads" does not fit. */
+const hasOwnRole = (/** @type {Values} */ { leaderRole = 'leader' }) => leaderRole !== 'leader';
+
+const leads = (/** @type {Values} */ values) => (hasOwnRole(values) ? 'is the {leaderRole}' : 'leads');
+
 /** @param {Values} values */
 function committed(values) {
   const { content, first, last, joint, isRefused, lacking } = values;
@@ -55,9 +64,10 @@ function staleRead({ key, found, value }) {
 }
 
 /** @param {Values} values */
-function noMajority({ cause, running, client, hasLeader }) {
+function noMajority({ cause, running, client, hasLeader, leaderRole }) {
   const why = `Only {running} of {of} servers ${running === 1 ? 'is' : 'are'} running: no majority`;
-  const result = client ? '{client} must wait' : hasLeader ? 'nothing can be committed' : 'no election can be won';
+  const undecided = `nothing can be ${cause === 'role' ? 'chosen' : 'committed'}`;
+  const result = client ? '{client} must wait' : hasLeader || leaderRole ? undecided : 'no election can be won';
   return `${cause === 'count' ? why : `No server can reach a majority${cause === 'role' ? ' of the acceptors' : ''}`}, so ${result}.`;
 }
 
@@ -87,8 +97,10 @@ function lost(values) {
     const retry = values.isRetried ? ' The client’s retry at {who} succeeded.' : '';
     return `Without a majority, {oldLeader} never committed or acknowledged ${command(values)}.${retry}`;
   }
-  const afterward = values.isRetried ? 'Only the client’s retry brought it back.' : 'It was never committed.';
-  return `${writeAsSubject(values)} was lost: {who} won without it. ${afterward}`;
+  // The logs may show the same value, so the sentence says which entry it means.
+  const verdict = 'from term {oldTerm} was lost: {who} won without it.';
+  if (values.isRetried) return `The committed ${write(values)} is the client’s retry. The entry ${verdict}`;
+  return `${writeAsSubject(values)} ${verdict} It was never committed.`;
 }
 
 /** A client's command, or any other entry by its index. */
@@ -102,7 +114,9 @@ function splitVote({ votes, isTie, winner }) {
 }
 
 /** @param {Values} values */
-function twoLeaders({ count = 2, who, winner }) {
+function twoLeaders(values) {
+  const { count = 2, who, winner, leaderRole } = values;
+  if (leaderRole) return `{who} is the ${role(values)} now, while {old} still believes that it is.`;
   const latest = winner === who ? '{who} wins term {wonTerm}' : '{who} leads now';
   if (count !== 2) return `{count} leaders: ${latest}, while {old} still believe that they lead.`;
   return `Two leaders: ${latest}, while {old} still believes that it ${winner === who ? 'leads' : 'does'}.`;
@@ -247,7 +261,7 @@ const CAMPAIGNS = {
 export const narration = {
   // Faults and repairs.
   crashed: ({ lost }) => (lost ? undefined : '{who} crashes.'),
-  'leader-crashed': 'The leader {who} crashes.',
+  'leader-crashed': ({ leaderRole = 'leader' }) => `The ${leaderRole} {who} crashes.`,
   'several-crashed': '{nodes} crash.',
   restarted: '{who} restarts with what is on its disk.',
   'several-restarted': '{nodes} restart with what is on their disks.',
@@ -322,9 +336,10 @@ export const narration = {
   'request-expired': '{who} hears that its session has expired.',
   'request-failed': '{who} hears that a server has stopped waiting for `{command}` to be chosen.',
   'request-timed-out': '{who} gets no answer from {node}, and tries again.',
-  'request-redirected': '{node} isn’t the leader, so it redirects {who} to {leader}.',
+  'request-redirected': (values) => `{node} isn’t the ${role(values)}, so it redirects {who} to {leader}.`,
   'request-rejected': ({ node }) =>
     `{node} ${/^leader/.test(`${node}`) ? 'isn’t active' : 'doesn’t know of a leader'}, so it turns {who} away.`,
+  'turned-away': (values) => `{node} knows of no ${role(values)}, so it turns {who} away.`,
   'request-throttled': '{node} is overloaded, so it turns {who} away.',
   'read-round-started': 'Before it answers the read, {who} checks that it still leads.',
   uncommitted: ({ lacking, isJoint }) => {
@@ -410,25 +425,42 @@ export const narration = {
   proposed: (values) => `{who} proposes ${command(values)} for slot {slot}.`,
   'slot-accepted': '{who} accepts the proposal for slot {slot}.',
   'slot-chosen': 'A majority accepts {who}’s proposal, so slot {slot} is chosen.',
-  'slot-failed': '{who} times out without a majority, and gives up on `{command}`.',
+  'slot-failed': '{who} stops waiting for a majority, although `{command}` may still be chosen.',
   'slot-applied': '{who} applies slot {slot} to its store.',
   'slots-requested': '{who} asks for the commands that it lacks, from slot {first} on.',
+
+  // Two-phase commit and Viewstamped Replication.
+  'needs-all-votes': ({ hasRequest }) =>
+    hasRequest
+      ? 'The coordinator {who} must wait for every server’s vote, but can’t reach {nodes}.'
+      : 'The coordinator {who} can’t reach {nodes}, but a write needs every server’s vote.',
+  'aborted-without-vote': (values) =>
+    `{coordinator} waited in vain for a vote and aborted ${command(values)}. With no answer, {who} tries again.`,
+  'coordinator-absent': ({ isPaused, blocked }) =>
+    `The coordinator {who} is ${isPaused ? 'paused' : 'down'}` +
+    (blocked
+      ? '. Without its decision, {blocked} can neither commit nor abort.'
+      : ', and no server can take its place.'),
+  'view-change-open': 'A view change is under way: view {view} has no primary yet.',
 
   // How things stand.
   'none-runs': ({ client }) => `No server is running, so ${client ? '{client} must wait' : 'nothing can happen'}.`,
   'no-majority': noMajority,
   'client-waits': '{who} is still waiting for its answer.',
-  'nobody-leads': 'There is no leader at the moment.',
+  'nobody-leads': (values) =>
+    `There is no ${role(values)} at the moment${values.client ? ', and {client} is still waiting' : ''}.`,
   'election-due': 'The servers need to elect a leader.',
   'stores-equal': 'All running servers hold the same values.',
   'stores-differ': 'The servers hold different values.',
-  believes: '{who} still believes that it leads.',
-  'leads-minority': '{who} still leads, but can’t reach a majority.',
-  'leads-despite': ({ isInVain }) => `{who} leads, while {seeker} asks for votes${isInVain ? ' in vain' : ''}.`,
-  'leads-enough': '{who} leads with {count} of {of} servers, which is still a majority.',
-  'leads-equal': '{who} leads, and all logs are equal.',
-  'leads-all': '{who} leads and can reach all other servers.',
-  'leads-some': '{who} leads and can reach {count} of the other servers.',
+  believes: (values) => `{who} still believes that it ${leads(values)}.`,
+  'leads-minority': (values) =>
+    `{who} ${hasOwnRole(values) ? 'is still the {leaderRole}' : 'still leads'}, but can’t reach a majority.`,
+  'leads-despite': ({ isInVain, leaderRole }) =>
+    `{who} leads, while {seeker} asks for ${leaderRole ? 'promises' : 'votes'}${isInVain ? ' in vain' : ''}.`,
+  'leads-enough': (values) => `{who} ${leads(values)} with {count} of {of} servers, which is still a majority.`,
+  'leads-equal': (values) => `{who} ${leads(values)}, and all logs are equal.`,
+  'leads-all': (values) => `{who} ${leads(values)} and can reach all other servers.`,
+  'leads-some': (values) => `{who} ${leads(values)} and can reach {count} of the other servers.`,
   'leads-members': '{who} leads and can reach all other members.',
   'runs-alone': '{who} is up and waiting for requests.',
 };
