@@ -57,6 +57,11 @@ pub(crate) fn known_request() -> Sentence {
     reason!("request-known"(), "ignores the request, which it already has")
 }
 
+/// The reaction to entries up to `last` that are all in the log already.
+pub(crate) fn known_entries(last: u64) -> Sentence {
+    reason!("entries-known"(last), "stores nothing: it already has entry {last}")
+}
+
 /// The reaction of a leader to a follower that acknowledges no more than the entries up to `acknowledged`.
 pub(crate) fn nothing_new(follower: NodeId, acknowledged: u64) -> Sentence {
     if acknowledged == 0 {

@@ -15,7 +15,8 @@ use crate::kv::Request;
 use crate::node::{Context, Entry, Member, Node};
 use crate::protocol::view::{CommitWords, MessageView, MessageWord, Shape};
 use crate::protocol::{
-    Claims, ClusterState, Mechanism, Point, Sentence, StatedRule, Topic, claim, known_request, nothing_new, reason,
+    Claims, ClusterState, Mechanism, Point, Sentence, StatedRule, Topic, claim, known_entries, known_request,
+    nothing_new, reason,
 };
 use crate::quorum::reached_by_majority;
 use crate::types::{NodeId, NodeSet, SortedMap, Term};
@@ -237,7 +238,7 @@ impl Viewstamped {
                 )
             });
         } else if last <= own {
-            context.explain_detail(|| reason!("entries-known"(last), "stores nothing: it already has entry {last}"));
+            context.explain_detail(|| known_entries(last));
         } else {
             context.explain(|| reason!("log-extended"(last), "stores the log up to entry {last}"));
         }

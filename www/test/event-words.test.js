@@ -119,3 +119,17 @@ test('a violation gets the sentence of its scene, and still has one when its eve
   }
   assert.ok(kinds.has('broken') && kinds.has('leads-without-write'));
 });
+
+test('the list of events says what a server does about a message or a timer', () => {
+  const session = new Session(wasm, { protocol: 'two_phase_commit', num_nodes: 3 });
+  for (const step of ['put c1 x 1 to n1', 'deliver c1->n1#1', 'deliver n1->n2#2', 'timeout n1 heartbeat']) {
+    assert.equal(session.apply(step), undefined);
+  }
+  assert.deepEqual(
+    session.events.slice(-2).map((event) => wordEvent(session, event)),
+    [
+      'n2 receives Prepare from n1 and votes to commit transaction 1, x=1.',
+      'n1 has its timer triggered by hand, so it reaches the deadline of transaction 1 without the votes of n2 and n3, and aborts x=1.',
+    ],
+  );
+});

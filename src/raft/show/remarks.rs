@@ -1,7 +1,7 @@
 //! What a Raft node adds to its events, see [`Remark`].
 
 use super::note_text::vote_refused;
-use crate::protocol::{Remark, Sentence, already_counted, nothing_new, reason};
+use crate::protocol::{Remark, Sentence, already_counted, known_entries, nothing_new, reason};
 use crate::raft::progress::ProgressState;
 use crate::raft::state::Role;
 use crate::raft::{AppendEntries, AppendResult, Config, InstallSnapshot, Message, Raft, RequestVote, VoteRefusal};
@@ -108,7 +108,7 @@ impl Raft {
         let last_term = append.entries.last()?.term;
         let has_last = self.log.term_at(last) == Some(last_term) || last < self.log.base().index;
         let follows = append.term == self.term && !self.is_leader();
-        (follows && has_last).then(|| reason!("entries-known"(last), "stores nothing: it already has entry {last}"))
+        (follows && has_last).then(|| known_entries(last.0))
     }
 
     /// The answer still shows the leader that the follower is alive, so it is not ignored as a whole.
