@@ -35,7 +35,7 @@ impl Raft {
 
         // 2. Reject the entries unless this log has the entry just before them. Log Matching rests on this (§5.3).
         if !self.has_previous_entry(config, append, out) {
-            return self.reject_entries(config, from, append, is_new_term, out);
+            return self.reject_entries(config, from, append, append.prev_index, is_new_term, out);
         }
 
         // 3. and 4. Delete the entries that conflict with the leader's, and append those that are new.
@@ -48,7 +48,7 @@ impl Raft {
             if self.would_corrupt_log(last_kept, first_new) && !config.bugs.any() {
                 fired!(out, Invalid);
                 out.note(Note::InvalidMessage { from, what: "contradicts committed entries" });
-                return self.reject_entries(config, from, append, is_new_term, out);
+                return self.reject_entries(config, from, append, last_kept.next(), is_new_term, out);
             }
             self.store_new_entries(config, from, append, present, is_new_term, out);
         } else if is_new_term {
@@ -246,22 +246,23 @@ impl Raft {
         self.reply_to_append(leader, append.round, AppendResult::Matched(matched), after, out);
     }
 
-    /// Tells the leader that its entries do not continue this log, so that it tries earlier ones.
+    /// Tells the leader that its entries do not continue this log, so that it tries earlier ones. `mismatch` is the
+    /// index at which the two logs differ.
     fn reject_entries(
         &mut self,
         config: &Config,
         leader: NodeId,
         append: &AppendEntries,
+        mismatch: LogIndex,
         is_new_term: bool,
         out: Out<'_>,
     ) {
         if is_new_term {
             self.persist_term_and_vote(config, out);
         }
-        let prev = append.prev_index;
-        out.note(Note::LogMismatch { from: leader, at: prev, own: self.log.term_at(prev) });
+        out.note(Note::LogMismatch { from: leader, at: mismatch, own: self.log.term_at(mismatch) });
         let hint = config.hints.then(|| self.conflict_hint(append));
-        let result = AppendResult::Mismatch { prev, hint };
+        let result = AppendResult::Mismatch { prev: append.prev_index, hint };
         self.reply_to_append(leader, append.round, result, self.flush_of_term(config), out);
     }
 

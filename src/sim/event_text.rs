@@ -288,7 +288,8 @@ fn describe_message(id: MessageId, message: &'static str, loss: Option<LossReaso
         Some(loss) => {
             let why = match loss {
                 LossReason::Random => reason!("random"(), "is lost"),
-                LossReason::Cut => reason!("cut"(), "is lost: the link is cut"),
+                // A message that is sent over a cut link is lost when it is due, which can be after a repair.
+                LossReason::Cut => reason!("cut"(), "is lost: the link was cut"),
                 LossReason::Down => reason!("down"(), "is lost: {} is down", to),
                 LossReason::Manual => reason!("manual"(), "is dropped by hand"),
             };

@@ -244,7 +244,8 @@ impl Strategy<'_> {
         let is_committed = is_committed_in_log || is_committed_in_snapshot;
 
         match self.fate {
-            EntryFate::Committed => is_committed,
+            // After a wipe, followers can take a leader's word for the commit of an entry that it no longer has.
+            EntryFate::Committed => is_committed && (search.has_entry(chosen) || chosen.node.first_slot > slot),
             EntryFate::Overwritten => {
                 let is_gone_from_log = !search.has_entry(holder) && holder.node.first_slot <= slot;
                 // Losing the entry in a crash is not enough: another entry has to take its place.

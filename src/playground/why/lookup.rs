@@ -267,18 +267,28 @@ impl Record {
         };
         let appends_it = |index: &StepIndex| {
             let appends_command = self.steps[*index].event_of(node, kind!(EntryProposed)).is_some_and(has_same_command);
-            // Another client can have sent the same command.
-            appends_command && self.requester(*index) == Some(request.client.into())
+            // Another client can have sent the same command, and so can this one in an earlier request.
+            let is_own = |id: MessageId| {
+                let sent = self.sent_in(MessageId { copy: 0, ..id }, *index);
+                id.from == request.client.into()
+                    && sent.is_none_or(|sent| self.steps[sent].number >= request.sent.steps)
+            };
+            appends_command && self.client_message(*index).is_some_and(is_own)
         };
         self.steps_of_request(request).filter(appends_it).collect()
     }
 
     /// The client whose request arrives in a step, directly or forwarded by other nodes.
-    pub(super) fn requester(&self, mut index: StepIndex) -> Option<Process> {
+    pub(super) fn requester(&self, index: StepIndex) -> Option<Process> {
+        self.client_message(index).map(|id| id.from)
+    }
+
+    /// The message in which that client has sent it.
+    fn client_message(&self, mut index: StepIndex) -> Option<MessageId> {
         loop {
-            let sender = self.steps[index].arrived.first()?.from;
-            if matches!(sender, Process::Client(_)) {
-                return Some(sender);
+            let id = *self.steps[index].arrived.first()?;
+            if matches!(id.from, Process::Client(_)) {
+                return Some(id);
             }
             index = self.sending_step(index).filter(|sent| *sent < index)?;
         }

@@ -106,7 +106,8 @@ pub(crate) fn describe_win_with_entry(run: &Run<'_>, win: &ElectionEvent, entry:
         return None;
     }
     let holders = holders_of(&view, entry);
-    let has = holders.contains(win.node);
+    // With a bug, a second winner of the entry's own term can append an equal entry as it wins.
+    let has = holders.contains(win.node) && win.epoch > entry.epoch.number;
 
     // A voter that has the entry accepts a log without it only if that ends in a later term (§5.4.1).
     let last_term = state.slots.iter().map(|own| own.epoch.number).filter(|term| *term < win.epoch).max();

@@ -14,6 +14,9 @@ use crate::playground::why::{Account, ElectionEvent, Finding, Run, StepIndex, ki
 use crate::protocol::{Mechanism, Point};
 use crate::types::{NodeId, NodeSet};
 
+/// With more series than this, an answer leaves out those in the middle.
+const MAX_LISTED_SERIES: usize = 6;
+
 /// One node's election, with the answers that it got.
 struct Campaign {
     start: ElectionEvent,
@@ -78,11 +81,13 @@ pub(crate) fn explain_lost_terms(
     }
 
     // The first series shows how the trouble began, and the last one how it ended. One that was lost for an old log
-    // shows who could not have won.
+    // shows who could not have won. The details fill in the terms between them.
     let old_log = series.iter().rposition(|terms| terms.failure == TermFailure::OldLog);
     for (index, terms) in series.iter().enumerate() {
         if index == 0 || index + 1 == series.len() || Some(index) == old_log {
             explain_term_series(run, account, *terms, win);
+        } else if series.len() <= MAX_LISTED_SERIES {
+            account.details.push(Finding::TermsLost(*terms));
         }
     }
 

@@ -1,5 +1,7 @@
 //! Explains why a node did not get an entry that the others committed, and how a snapshot made up for that.
 
+use std::ops::Range;
+
 use super::{cite, replicas, timing};
 use crate::playground::view::{DetailedView, NodeCard, WINDOW};
 use crate::playground::why::finding::Absence;
@@ -84,9 +86,14 @@ pub(crate) fn explain_absence(run: &Run<'_>, account: &mut Account, node: NodeId
     Some(())
 }
 
-/// If a node has installed a snapshot since the step `since`, explains why it needed one. Otherwise returns `None`.
-pub(crate) fn explain_snapshot(run: &Run<'_>, account: &mut Account, node: NodeId, since: StepIndex) -> Option<()> {
-    let installed = run.record.steps_with(node, kind!(SnapshotInstalled), since..run.end()).pop()?;
+/// If a node has installed a snapshot in these steps, explains why it needed one. Otherwise returns `None`.
+pub(crate) fn explain_snapshot(
+    run: &Run<'_>,
+    account: &mut Account,
+    node: NodeId,
+    during: Range<StepIndex>,
+) -> Option<()> {
+    let installed = run.record.steps_with(node, kind!(SnapshotInstalled), during).pop()?;
     explain_first_missed_commit(run, account, node, installed);
     cite::quote_last_event(run, account, kind!(SnapshotInstalled), installed..installed + 1);
     cite::add_rule(run, account, Mechanism::Snapshot);

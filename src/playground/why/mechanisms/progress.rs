@@ -114,11 +114,12 @@ pub(crate) fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slo
     view.nodes.iter().find_map(|card| Some((card, card.slot(slot).filter(|entry| entry.committed)?)))
 }
 
-/// The uncommitted entry that a node has in a slot, if a different one is committed there. An entry that the node has
-/// applied does not count, which is possible after a violation.
+/// The uncommitted entry that a node has in a slot, if a different one is committed there. An entry that the node counts
+/// as committed and has applied is left out, which is possible after a violation.
 pub(crate) fn superseded_entry(view: &View, node: NodeId, slot: u64) -> Option<&Slot> {
     let card = view.card(node);
-    let entry = card.slot(slot).filter(|entry| !entry.committed && card.node.applied < slot)?;
+    let entry =
+        card.slot(slot).filter(|entry| !entry.committed && card.node.applied.min(card.node.committed) < slot)?;
     let is_superseded = match committed_entry(view, slot) {
         Some((_, committed)) => committed.digest != entry.digest,
         // No log shows the committed entry, if there is one. This one would be marked if it were the same.

@@ -4,9 +4,11 @@ use std::ops::Range;
 
 use crate::playground::timeline::EventData;
 use crate::playground::view::{DetailedView, NodeCard};
-use crate::playground::why::{Account, Facts, Finding, MAX_REPLAYS, Minority, Run, StepIndex, first_fact, kind};
+use crate::playground::why::{
+    Account, Facts, Finding, MAX_REPLAYS, Minority, Run, StepIndex, StepRecord, first_fact, kind,
+};
 use crate::protocol::Point;
-use crate::types::{NodeId, NodeSet};
+use crate::types::NodeId;
 
 /// Whom a node reaches in this view, if those are too few for one of its quorums. `None` if it reaches its quorums, has
 /// none, or does not run.
@@ -51,17 +53,31 @@ pub(crate) fn find_membership_change(run: &Run<'_>, view: &DetailedView, leader:
     (has_chosen_them && run.assumptions_hold()).then_some(Finding::MembersInForce { leader, slot, quorum })
 }
 
-/// The followers that hear a leader, and have never timed out under it although they had the time to.
+/// The followers that hear a leader, and have never timed out under it although their timers have run ever since its
+/// election.
 pub(crate) fn find_steady_followers(run: &Run<'_>, leader: NodeId) -> Option<Finding> {
     let win = run.election_of(leader)?;
     if !run.elects_by_votes() || run.view.now.since(win.at) <= run.longest_timeout() {
         return None;
     }
-    let timeouts = run.record.steps[win.step..].iter().filter(|step| step.is_election_timeout());
-    let timed_out: NodeSet = timeouts.filter_map(|step| step.timer_fired).collect();
-    let hears_leader =
-        |card: &NodeCard| card.is_running() && card.node.leader == Some(leader) && !run.view.blocks(leader, card.id);
-    let nodes = run.nodes_where(&hears_leader).and(run.node(leader).voters()).minus(timed_out).without(leader);
+    let tenure = &run.record.steps[win.step..];
+    let at_election = run.view_after(win.step)?;
+
+    let is_steady = |card: &NodeCard| {
+        let node = card.id;
+        let hears_leader = card.is_running() && card.node.leader == Some(leader) && !run.view.blocks(leader, node);
+        // A node that was down, paused or no voter then had no timer that could run out.
+        let would_have_timed_out = at_election.nodes.get(node.index()).is_some_and(|then| {
+            let mut election_timers = then.timers.iter().filter(|timer| Some(timer.name) == run.words.main_timer);
+            then.is_running() && election_timers.any(|timer| timer.due <= run.view.now)
+        });
+        let is_interrupted = |step: &StepRecord| {
+            let has_timed_out = step.timer_fired == Some(node) && step.is_election_timeout();
+            has_timed_out || step.has_at(node, kind!(Restarted | Paused | MemberRemoved))
+        };
+        hears_leader && would_have_timed_out && !tenure.iter().any(is_interrupted)
+    };
+    let nodes = run.nodes_where(&is_steady).and(run.node(leader).voters()).without(leader);
     Some(Finding::HeartbeatsHeard { leader, nodes: nodes.nonempty()? })
 }
 

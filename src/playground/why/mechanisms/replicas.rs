@@ -137,7 +137,7 @@ pub(crate) struct SlowCommit {
     proposal: Proposal,
     slot: u64,
     /// The follower whose reply made the leader commit.
-    follower: NodeId,
+    pub follower: NodeId,
     step: StepIndex,
 }
 

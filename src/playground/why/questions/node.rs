@@ -44,7 +44,7 @@ fn explain_last_intervention(run: &Run<'_>, account: &mut Account, node: NodeId)
 }
 
 /// A node's role and the step that last changed it, followed by whatever hinders the node.
-fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
+pub(super) fn facts_about(run: &Run<'_>, card: &NodeCard) -> Facts {
     let node = card.id;
     let mut facts = Facts::default();
     note_role(run, &mut facts, card);
@@ -169,7 +169,7 @@ fn account_for_catch_up(run: &Run<'_>, node: NodeId) -> Option<Account> {
     let headline = Finding::CaughtUp { node, leader, first, last, at: run.step(index).at };
     let mut account = Account::since_step(run, Some(index), Situation::CaughtUp { node, missed }, headline);
     account.cite(intervention);
-    let has_needed_snapshot = missed_entries::explain_snapshot(run, &mut account, node, since).is_some();
+    let has_needed_snapshot = missed_entries::explain_snapshot(run, &mut account, node, since..run.end()).is_some();
     if has_needed_snapshot {
         return Some(account);
     }
@@ -244,6 +244,6 @@ fn account_for_role(run: &Run<'_>, facts: &Facts, card: &NodeCard) -> Option<Acc
     if card.node.learners.contains(card.id) {
         cite::add_rule(run, &mut account, Mechanism::Learner);
     }
-    missed_entries::explain_snapshot(run, &mut account, card.id, 0);
+    missed_entries::explain_snapshot(run, &mut account, card.id, 0..run.end());
     (!account.mechanism.is_empty()).then_some(account)
 }

@@ -457,7 +457,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         }
         HeldByMajority { slot, holders, term } => claim!(
             "held-by-majority"(slot, nodes = holders, term),
-            "{nodes} had entry {slot} from term {term}, which is a majority."
+            "A majority had entry {slot} from term {term}: {nodes}."
         ),
         CopiesLost { leader, slot, nodes, dropped } => claim!(
             "copies-lost"(leader, slot, nodes, dropped),

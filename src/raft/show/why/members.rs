@@ -125,11 +125,12 @@ pub(super) fn add_non_voters(all: &[Cow<'_, Raft>], out: &mut Claims) {
     } else {
         nodes.verb("is not among the voters, but", "are not among the voters, but")
     };
+    // With pre-vote, such a node may never get as far as an election.
     let claim = claim!(
         "removed-but-campaigning"(nodes, committed),
-        "According to the most up-to-date log, {nodes} {} still {} elections.",
+        "According to the most up-to-date log, {nodes} {} still {} to get elected.",
         status,
-        nodes.verb("starts", "start")
+        nodes.verb("tries", "try")
     );
     out.add("dissertation §4.2.3", claim);
 }

@@ -23,9 +23,10 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::StaleHeartbeats => {
             ("Raft §5.1", "A node rejects heartbeats from an earlier term, so they do not reset its election timer.")
         }
-        Mechanism::RemovedNode => {
-            ("Raft §6", "A node that has missed its removal gets no more heartbeats, so it keeps starting elections.")
-        }
+        Mechanism::RemovedNode => (
+            "Raft §6",
+            "A node that has missed its removal gets no more heartbeats, so it keeps trying to get elected.",
+        ),
         Mechanism::CheckQuorum => (
             "dissertation §6.2",
             "With `check_quorum`, a leader steps down if it hears from no majority for an election timeout.",

@@ -112,7 +112,7 @@ fn deciding_vote(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<V
             None
         }
     };
-    let deciding = raft.members().reached_by_majority(earliness)?;
+    let deciding = state.config.reached_by_majority(raft.members(), earliness)?;
     let other_voters = raft.members().electorate().without(candidate);
     let voter = other_voters.iter().find(|voter| earliness(*voter) == Some(deciding))?;
     Some(VoteTiming::new(candidate, voter, delays))

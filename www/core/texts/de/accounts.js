@@ -312,8 +312,7 @@ export const accountClaims = {
   'held-by-minority': heldByMinority,
   'sent-after-write': ({ waited }) =>
     `{leader} schrieb Eintrag {slot} erst auf die eigene Platte und schickte ihn ${rounded(waited)} später weiter.`,
-  'held-by-majority': ({ nodes }) =>
-    `{nodes} ${isOne(nodes) ? 'hatte' : 'hatten'} Eintrag {slot} aus Amtszeit {term}, also eine Mehrheit.`,
+  'held-by-majority': 'Eine Mehrheit hatte Eintrag {slot} aus Amtszeit {term}: {nodes}.',
   'copies-lost': ({ nodes }) =>
     `Als {leader} Eintrag {slot} anhängte, ${isOne(nodes) ? 'ging sein' : 'gingen seine'} AppendEntries an {nodes} verloren.`,
   discarded:

@@ -170,7 +170,7 @@ const MECHANISMS = {
     'stale-heartbeats':
       'Ein Server lehnt Heartbeats aus einer früheren Amtszeit ab, also setzen sie seinen Wahl-Timer nicht zurück.',
     'removed-node':
-      'Ein Server, der von seiner Entfernung nichts weiß, bekommt keine Heartbeats mehr und beginnt deshalb immer wieder Wahlen.',
+      'Ein Server, der von seiner Entfernung nichts weiß, bekommt keine Heartbeats mehr und versucht deshalb immer wieder, gewählt zu werden.',
     'check-quorum':
       'Mit `check_quorum` tritt ein Leader zurück, wenn er einen Wahl-Timeout lang von keiner Mehrheit hört.',
     transfer:
@@ -378,7 +378,7 @@ export const claims = {
   'log-too-old': ({ newer }) =>
     `{node} erreicht eine Mehrheit, aber {newer} ${count(newer) > 1 ? 'haben ein aktuelleres Log und stimmen' : 'hat ein aktuelleres Log und stimmt'} nicht für ihn.`,
   'removed-but-campaigning': ({ nodes }) =>
-    `Nach dem aktuellsten Log ${count(nodes) > 1 ? 'haben {nodes} kein Stimmrecht, beginnen' : 'hat {nodes} kein Stimmrecht, beginnt'} aber noch Wahlen.`,
+    `Nach dem aktuellsten Log ${count(nodes) > 1 ? 'haben {nodes} kein Stimmrecht, versuchen' : 'hat {nodes} kein Stimmrecht, versucht'} aber noch, gewählt zu werden.`,
   'election-duration': 'Bei {node} dauert eine Wahl {total}.',
   'timeout-too-short':
     'Das ist länger als der Wahl-Timeout ({timeout}), also beginnt ein Kandidat die nächste Wahl, bevor die Stimmen ankommen.',

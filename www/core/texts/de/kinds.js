@@ -88,7 +88,7 @@ export const kinds = {
   'message-lost': '{message} von {from} an {to} geht verloren{why}.',
   random: '',
   manual: '',
-  cut: ', denn die Verbindung ist getrennt',
+  cut: ', denn die Verbindung war getrennt',
   down: ', denn {to} ist abgestürzt',
   'invalid-message': '{who} ignoriert eine ungültige Nachricht von {from}.',
 

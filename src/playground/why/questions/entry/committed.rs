@@ -91,6 +91,8 @@ fn find_lost_entry(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Option
 
 /// The entry that a node has in place of the one that was committed first, if it has counted this slot as committed.
 fn replacement_on<'c>(run: &Run<'_>, card: &'c NodeCard, slot: u64) -> Option<&'c Slot> {
+    // Committing a second entry in a slot breaks a guarantee. Until then, the node's entry has only been proposed.
+    run.view.violation.as_ref()?;
     let (_, original) = progress::committed_entry(run.view, slot)?;
     // A crash makes a node forget its commits.
     let has_committed_earlier = run.record.commits.iter().any(|commit| commit.node == card.id && commit.reaches(slot));
@@ -184,8 +186,10 @@ fn note_knowledge(run: &Run<'_>, facts: &mut Facts, card: &NodeCard, slot: u64) 
         return faults::note_stopped(run, facts, NodeSet::only(node));
     }
     let knows = has_entry && slot <= card.node.committed;
-    // A commit index says nothing where a process learns each slot separately.
-    if !run.source.decides_slots_separately() {
+    // A commit index says nothing where a process learns each slot separately, or where a wipe has left it ahead of
+    // the log.
+    let is_ahead_of_log = !has_entry && slot <= card.node.committed;
+    if !run.source.decides_slots_separately() && !is_ahead_of_log {
         facts.add(Finding::CommitIndex { node, slot, knows });
     }
     if knows {

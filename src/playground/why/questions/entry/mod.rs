@@ -14,17 +14,29 @@ use crate::playground::why::interim_leader;
 use crate::playground::why::mechanisms::{faults, progress};
 use crate::playground::why::subjects::overwrite;
 use crate::playground::why::used_terms::UsedTerms;
-use crate::playground::why::{Account, Diagnosis, Facts, Finding, Run};
+use crate::playground::why::{Account, Diagnosis, Facts, Finding, IndexChange, Run};
 use crate::protocol::view::Slot;
 use crate::types::{NodeId, NodeSet};
 
 /// `asked` is the node whose log the question names, if any. The view must show this slot.
 pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Diagnosis {
-    if slot <= run.view.committed || progress::committed_entry(run.view, slot).is_some() {
+    let has_been_committed = slot <= run.view.committed && !was_committed_without_entry(run, slot);
+    if has_been_committed || progress::committed_entry(run.view, slot).is_some() {
         committed::diagnose(run, asked, slot)
     } else {
         uncommitted::diagnose(run, asked, slot)
     }
+}
+
+/// Whether the commit indexes that have reached a slot were all ahead of their logs, so that no entry was committed
+/// there. A primary that has lost its disk can count acknowledgments of entries that it no longer has.
+fn was_committed_without_entry(run: &Run<'_>, slot: u64) -> bool {
+    let lacked_entry = |commit: &IndexChange| {
+        let mut changes = run.record.last_slots.iter().filter(|change| change.step <= commit.step);
+        changes.rfind(|change| change.node == commit.node).is_some_and(|change| change.to < slot)
+    };
+    let mut commits = run.record.commits.iter().filter(|commit| commit.reaches(slot));
+    run.record.commit_of(slot).is_some() && !run.assumptions_hold() && commits.all(lacked_entry)
 }
 
 /// The account of how the `asked` node has discarded an entry in this slot. `None` if it has not.

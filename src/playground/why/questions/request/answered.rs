@@ -1,21 +1,16 @@
-//! A request has its answer: where that came from, and whether it is wrong, unknown, late or ordinary.
+//! A request has its answer: whether that is wrong, unknown, late or ordinary.
 
 use super::attempts::explain_redirection;
+use super::execution::{note_execution, note_forgotten_outcome};
 use super::logged::note_entry;
 use super::{late, missed};
-use crate::check::LINEARIZABILITY;
-use crate::kv::{Command, KvError, outcome_text};
-use crate::playground::timeline::EventData;
-use crate::playground::why::finding::StoreRule;
-use crate::playground::why::mechanisms::{cite, faults, other_protocols, reach, serving, timing};
+use crate::playground::why::mechanisms::{cite, other_protocols, reach, serving, timing};
 use crate::playground::why::subjects::violation;
 use crate::playground::why::{
     Account, Diagnosis, Facts, Finding, LoggedRequest, Original, RequestName, Run, Situation, Stamp, StepIndex,
     first_fact, kind,
 };
-use crate::protocol::view::AppliedRequest;
-use crate::protocol::{Mechanism, Point, Topic};
-use crate::types::NodeId;
+use crate::protocol::{Mechanism, Point};
 
 /// Notes where the answer came from, which the client got in the step `arrival`.
 pub(super) fn diagnose(
@@ -66,127 +61,6 @@ fn account_for_answer(
         .or_else(|| late::account_for_late_answer(run, facts, request))
         .or_else(|| Some(account_for_timely_answer(run, facts, request, answered)))
 }
-
-// ---------------------------------------------------------------------------------------------------- facts
-
-/// Notes that a request was carried out before its session expired, and what became of that answer.
-fn note_forgotten_outcome(run: &Run<'_>, facts: &mut Facts, request: RequestName) {
-    let Some(first) = run.record.first_execution(Some(request.origin())) else {
-        return cite::note_unrecorded(run, facts);
-    };
-    let Some(outcome) = first.applied.outcome.as_ref().map(outcome_text) else { return };
-    facts.add(Finding::OutcomeForgotten { request, slot: first.applied.slot, outcome });
-    note_lost_answer(run, facts, request, first.step);
-}
-
-/// Notes if the answer that a node sent to the client in the step `index` was lost.
-fn note_lost_answer(run: &Run<'_>, facts: &mut Facts, request: RequestName, index: StepIndex) {
-    facts.cite([index]);
-    if let Some(answer) = run.step(index).sent.iter().find(|message| message.id.to == request.client.into()) {
-        faults::note_loss(run, facts, answer.id);
-    }
-}
-
-/// Notes where the answer came from that reached the client in the step `arrival`.
-fn note_execution(run: &Run<'_>, facts: &mut Facts, request: RequestName, arrival: StepIndex) {
-    let Some((index, node, applied)) = find_answering_execution(run, request, arrival) else { return };
-    let slot = applied.slot;
-    let at = run.step(index).at;
-    if applied.in_log {
-        facts.add(Finding::Applied { request, node, slot, at });
-    } else {
-        facts.add(Finding::ReadFromStore { request, node, slot, at });
-        facts.add(serving::find_lease_read(run, index));
-    }
-    if breaks_guarantee(run, index, arrival) {
-        facts.add(Finding::AnswerBrokeGuarantee(request));
-    }
-
-    // The request ran twice if it was also applied in an earlier slot. A read from the store has no slot of its own.
-    if applied.in_log
-        && let Some(first) =
-            run.record.first_execution(Some(request.origin())).filter(|first| first.applied.slot < slot)
-        && let Some(outcome) = first.applied.outcome.as_ref().map(outcome_text)
-    {
-        let command = applied.request.command.clone();
-        facts.add(Finding::AppliedTwice { request, command, outcome, slot: first.applied.slot, again: slot });
-        note_lost_answer(run, facts, request, first.step);
-        facts.add_statements(run.source.claims(Topic::Repeated));
-    }
-    facts.cite([index]);
-    facts.cite(run.record.commit_step(slot));
-    if run.assumptions_hold() {
-        note_earlier_command(run, facts, applied);
-    }
-}
-
-/// The step, the node and the execution whose outcome reached the client in the step `arrival`. A request that was
-/// sent again can have been executed several times, with different outcomes.
-fn find_answering_execution<'a>(
-    run: &Run<'a>,
-    request: RequestName,
-    arrival: StepIndex,
-) -> Option<(StepIndex, NodeId, &'a AppliedRequest)> {
-    let answer = run.step(arrival).event(kind!(RequestAnswered))?;
-    let EventData::RequestAnswered { outcome } = &answer.data else { return None };
-    let sender = run.step(arrival).sender()?;
-    for index in (0..=run.record.sending_step(arrival)?).rev() {
-        for (node, applied) in &run.step(index).applied {
-            let is_same_request = *node == sender && applied.request.origin == Some(request.origin());
-            if is_same_request && applied.outcome.as_ref().is_some_and(|result| outcome_text(result) == *outcome) {
-                return Some((index, *node, applied));
-            }
-        }
-    }
-    None
-}
-
-/// Whether an answer broke a guarantee about answers: when a node gave it in the step `given`, or when it reached the
-/// client in the step `arrived`.
-fn breaks_guarantee(run: &Run<'_>, given: StepIndex, arrived: StepIndex) -> bool {
-    let Some(broken) = &run.view.violation else { return false };
-    match broken.invariant {
-        LINEARIZABILITY => run.step(arrived).number == broken.steps,
-        // If the step carried out several requests, any of them may have broken it.
-        "fresh-reads" | "exactly-once" => run.step(given).number == broken.steps && run.step(given).applied.len() == 1,
-        _ => false,
-    }
-}
-
-/// Notes the last earlier change of the same key, if that explains the outcome of a request: the value of a get, or an
-/// error because the key exists or is missing.
-fn note_earlier_command(run: &Run<'_>, facts: &mut Facts, applied: &AppliedRequest) {
-    let Some(key) = applied.request.command.key() else { return };
-    let rule = match (&applied.request.command, &applied.outcome) {
-        (_, Some(Err(KvError::KeyExists(_)))) => StoreRule::NoOverwrite,
-        (_, Some(Err(KvError::KeyNotFound(_)))) => StoreRule::NoValue,
-        (Command::Get { .. }, Some(Ok(_))) => StoreRule::LastValue,
-        _ => return,
-    };
-    let changes_key = |earlier: &AppliedRequest| {
-        earlier.request.command.key() == Some(key)
-            && matches!(earlier.outcome, Some(Ok(_)))
-            && !matches!(earlier.request.command, Command::Get { .. })
-    };
-    // A read from the store has no slot of its own: its `slot` is the last one that the store included.
-    let before = if applied.in_log { applied.slot } else { applied.slot + 1 };
-    // Older slots are in the record only if a node applied them again, so they may have gaps.
-    let recorded_slots = run.record.committed_before + 1..before;
-    let key = key.to_string();
-    let mut executions = run.record.executions();
-    match executions.rfind(|earlier| recorded_slots.contains(&earlier.applied.slot) && changes_key(&earlier.applied)) {
-        Some(earlier) => {
-            let command = earlier.applied.request.command.clone();
-            let own = earlier.applied.request.origin == applied.request.origin;
-            facts.add(Finding::LastChange { key, before, slot: earlier.applied.slot, command, own, rule });
-            facts.cite([earlier.step]);
-        }
-        None if run.record.committed_before == 0 => facts.add(Finding::NoChange { key, before, rule }),
-        None => cite::note_unrecorded(run, facts),
-    }
-}
-
-// ---------------------------------------------------------------------------------------------------- subjects
 
 /// The account of a request that ran twice. `None` if it did not.
 fn account_for_repeated_execution(
@@ -245,6 +119,7 @@ fn account_for_timely_answer(run: &Run<'_>, facts: &Facts, request: &LoggedReque
     explain_redirection(run, &mut account, request, arrival);
     account.add_all(timing::find_slow_messages(run, during.start..arrival));
     late::explain_slow_replication(run, &mut account, request);
+    late::explain_slow_follower_read(run, &mut account, request);
     account.add(serving::skipped_retry_of(run, request).and_then(|retry| retry.finding(run)));
     // A read that asks no other node succeeds even while the leader has no majority.
     if serving::unchecked_read(run, request).is_some()

@@ -1,5 +1,6 @@
 //! Explains what became of the earlier attempts of a request, whether it still waits or was answered late.
 
+use super::awaited::explain_silent_node;
 use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::playground::why::finding::AttemptFailure;
 use crate::playground::why::mechanisms::{cite, faults, reach};
@@ -83,6 +84,9 @@ pub(crate) fn explain_failed_attempt(run: &Run<'_>, account: &mut Account, reque
         };
         let at = run.step(index).at;
         account.add_and_cite(index, Finding::AttemptFailed { client: request.client, node, failure, at });
+        if failure == AttemptFailure::TimedOut {
+            explain_silent_node(run, account, request, node, index);
+        }
         cite::add_rule(run, account, mechanism);
         return Some(());
     }

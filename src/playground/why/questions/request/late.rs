@@ -6,7 +6,7 @@ use super::attempts::{explain_append_without_majority, explain_failed_attempt, l
 use crate::playground::timeline::EventData;
 use crate::playground::why::finding::{Wait, WaitedFor};
 use crate::playground::why::mechanisms::{
-    cite, election, other_protocols, progress, reach, replicas, serving, timeouts, timing,
+    cite, election, missed_entries, other_protocols, progress, reach, replicas, serving, timeouts, timing,
 };
 use crate::playground::why::run::NOTABLE_PART;
 use crate::playground::why::{
@@ -95,6 +95,7 @@ fn explain_delay(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &
     if !is_wait_explained {
         account.add(wait.map(Finding::Waited));
     }
+    explain_slow_follower_read(run, account, request);
     election::explain_failed_transfer(run, account, during.clone());
     account.add_all(timing::find_slow_messages(run, during));
 
@@ -151,7 +152,19 @@ fn explain_leader_without_majority(run: &Run<'_>, account: &mut Account, during:
 
 /// Explains why the commit of a request was slow, if it was.
 pub(super) fn explain_slow_replication(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
-    replicas::explain_slow_commit(run, account, find_slow_commit(run, request)?)
+    let commit = find_slow_commit(run, request)?;
+    replicas::explain_slow_commit(run, account, commit)?;
+    missed_entries::explain_snapshot(run, account, commit.follower, run.record.steps_of_request(request));
+    Some(())
+}
+
+/// If a follower had to install a snapshot before it could answer a read, explains that.
+pub(super) fn explain_slow_follower_read(run: &Run<'_>, account: &mut Account, request: &LoggedRequest) -> Option<()> {
+    if serving::read_mechanism(run, request)? != Mechanism::FollowerRead {
+        return None;
+    }
+    let follower = run.step(run.record.answer_step(request)?).sender()?;
+    missed_entries::explain_snapshot(run, account, follower, run.record.steps_of_request(request))
 }
 
 /// The commit of a request, if one leader both appended and committed it, and was slow to.

@@ -2,6 +2,8 @@
 
 mod answered;
 mod attempts;
+mod awaited;
+mod execution;
 mod last_attempt;
 mod late;
 mod logged;

@@ -3,6 +3,7 @@
 use super::attempts::{
     describe_appends, explain_append_without_majority, explain_failed_attempt, explain_redirection, late_since,
 };
+use super::awaited::{explain_lag, explain_lagging_followers, explain_lost_lease};
 use super::last_attempt::note_last_attempt;
 use super::logged::{EntryStatus, note_entry};
 use crate::playground::view::{ClientCard, RunningRequest};
@@ -75,11 +76,7 @@ fn explain_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &L
         return cite::add_rule(run, account, Mechanism::FollowerRead);
     }
     if let Some(hold) = facts.first_statement(&HOLDS) {
-        account.add(hold);
-        if let Some(minority) = run.latest_leader().and_then(|leader| reach::find_minority(run.view, leader.id)) {
-            reach::explain_lack_of_majority(run, facts, account, minority);
-        }
-        return;
+        return explain_hold(run, facts, account, request, hold);
     }
 
     // The lack of a leader does not hold up a local read, or a first attempt that is still in flight.
@@ -108,6 +105,30 @@ fn explain_wait(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &L
         return explain_pending_commit(run, facts, account, request, &status);
     }
     explain_client_messages(run, facts, account, request, status);
+}
+
+/// Explains that a node holds a request back or refuses it, as `hold` says, and what that node is waiting for.
+fn explain_hold(run: &Run<'_>, facts: &Facts, account: &mut Account, request: &LoggedRequest, hold: Finding) {
+    let holder = run.source.claims(Topic::HeldRequest(request.client, request.seq)).waiting;
+    if let Some(leader) = holder.filter(|_| hold.makes_point(Point::ReadUnconfirmed)) {
+        explain_lost_lease(run, account, request, leader, run.end());
+    }
+    let is_behind = hold.makes_point(Point::ReadBehind);
+    account.add(hold);
+    if let Some(follower) = holder.filter(|_| is_behind) {
+        explain_lag(run, account, follower);
+    }
+
+    // The node that holds a read can be a leader that has been replaced.
+    let leader = holder.filter(|node| run.node(*node).is_leader()).or(run.latest_leader().map(|leader| leader.id));
+    let Some(leader) = leader else { return };
+    match reach::find_minority(run.view, leader) {
+        Some(minority) => reach::explain_lack_of_majority(run, facts, account, minority),
+        None if facts.has_statement(Point::CopiesMissing) => {
+            explain_lagging_followers(run, account, leader, run.node(leader).node.committed + 1);
+        }
+        None => {}
+    }
 }
 
 /// Explains that no node leads, and either what prevents an election or that a request has to wait for one.
@@ -145,7 +166,12 @@ fn explain_pending_commit(
     // Retries are appended behind the first attempt, which is the one that holds them all up.
     let has_led_since = |first: &StepIndex| !run.record.steps[*first..].iter().any(|step| step.ex_leader == Some(node));
     let first_slot = first.filter(has_led_since).and_then(|first| run.step(first).proposed_slot());
-    replicas::explain_commit_wait(run, facts, account, node, first_slot.unwrap_or(slot));
+    let slot = first_slot.unwrap_or(slot);
+    replicas::explain_commit_wait(run, facts, account, node, slot);
+    // Without a majority in reach, it does not matter how far the followers have come.
+    if run.node(node).is_leader() && reach::find_minority(run.view, node).is_none() {
+        explain_lagging_followers(run, account, node, slot);
+    }
 }
 
 /// Explains the wait of a request that has no pending commit, so that only the messages between the client and the
