@@ -10,8 +10,45 @@ const FIGURE_8: &str = "timeout n1; at 100ms partition n1 n2 | n3 n4 n5; put c1 
     when last n5 = 1 crash n5; heal n2--n3; heal n2--n4; timeout n2; when leader n2 expect leader n2; \
     when last n3 = 1 crash n2; cut c2--n3; cut c2--n4; heal n5--n1; heal n5--n3; heal n5--n4; restart n5; at 3s";
 
+/// n3 restarts, and needs a snapshot. This is a macro so that `concat!` can continue the script.
+macro_rules! behind_snapshot {
+    () => {
+        "timeout n1; at 200ms crash n3; put c1 a 1 to n1; when answered c1 1 put c1 b 2 to n1; \
+         when answered c1 2 tell n1 compact; at 500ms restart n3"
+    };
+}
+
 /// The settings and the script. In a script, `;` separates the lines.
 pub(super) const SITUATIONS: &[(&str, &str)] = &[
+    // A voter withholds its vote after a restart, a follower was down for most of a term, and a wiped participant
+    // applies a request in the wrong slot.
+    (
+        "num_nodes=3 reads=lease withhold_votes=true",
+        "timeout n1; at 500ms crash n3; at 1s crash n1; at 2s restart n3; timeout n2; at 2.05s",
+    ),
+    ("num_nodes=3 pre_vote=true", "timeout n1; at 200ms crash n3; at 1.5s restart n3; at 2s"),
+    (
+        "protocol=two_phase_commit num_nodes=3",
+        "put c1 a 1 to n1; at 200ms crash n3; wipe n3; restart n3; at 300ms put c2 b 2 to n1; \
+         at 1s expect violation agreement",
+    ),
+    // A write and a follower read wait for a snapshot, and a read goes to a leader whose lease has expired.
+    ("num_nodes=3 chunk=8", concat!(behind_snapshot!(), "; crash n2; put c2 c 3 to n1; at 750ms")),
+    ("num_nodes=3 chunk=8", concat!(behind_snapshot!(), "; crash n2; put c2 c 3 to n1; at 1s")),
+    ("num_nodes=3 chunk=8 reads=follower", concat!(behind_snapshot!(), "; at 560ms get c2 a to n3; at 700ms")),
+    (
+        "num_nodes=3 reads=lease withhold_votes=true",
+        "timeout n1; at 400ms isolate n1; at 560ms get c2 a to n1; at 800ms get c1 a to n1; at 1s",
+    ),
+    // Only one link is lossy, and a replica lacks the writes of all keys.
+    ("num_nodes=3", "timeout n1; at 100ms loss c1->n1 100%; put c1 k v to n1; at 200ms"),
+    (
+        "protocol=eventual num_nodes=3",
+        "isolate n3; put c1 a 1 to n1; at 100ms put c1 b 2 to n1; at 200ms put c1 c 3 to n1; \
+         at 300ms put c1 d 4 to n1; at 400ms get c2 a to n3; at 1s",
+    ),
+    // With half a quorum, an election needs no round trip.
+    ("num_nodes=3 bug=half_quorum", "latency all 90ms; crash n2; at 2s expect violation committed-on-quorum"),
     ("num_nodes=3", "timeout n2; at 100ms cut n2->n1; cut n3->n1; at 2s"),
     ("num_nodes=3", "loss all 100%; put c1 k v; at 1s"),
     ("num_nodes=3", "timeout n2; at 100ms loss n1->n2 100%; loss n3--n2 30%; put c1 k v to n2; at 200ms"),

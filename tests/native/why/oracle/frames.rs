@@ -76,9 +76,10 @@ impl Frame {
         self.transition.delivered.iter().find(|message| (message.id.from, message.id.to) == ends)
     }
 
-    /// Whether the commit index of a node reaches a slot in this step.
+    /// Whether the commit index of a node reaches a slot in this step, other than by a restart from its snapshot.
     pub(super) fn commits(&self, node: NodeId, slot: u64) -> bool {
-        self.before(node).committed < slot && slot <= self.after(node).committed
+        let is_restored = !self.before(node).up && !self.has("entries-committed") && !self.has("note");
+        !is_restored && self.before(node).committed < slot && slot <= self.after(node).committed
     }
 }
 

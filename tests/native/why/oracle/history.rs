@@ -49,6 +49,13 @@ pub(super) struct Application {
     pub is_ok: bool,
 }
 
+impl Application {
+    /// Whether it has the verb and the key of a command.
+    pub(super) fn runs(&self, command: &str) -> bool {
+        command.split(' ').take(2).eq([&self.verb, &self.key])
+    }
+}
+
 /// The cluster just after the start of an attempt to lead.
 pub(super) struct Start {
     pub steps: u64,

@@ -110,7 +110,8 @@ impl Judge<'_> {
         let was_absent = match &self.text("how")[..] {
             "down" => !card.up,
             "paused" => card.paused,
-            _ => 2 * reached_by(&then, node).len() as usize <= then.nodes.len(),
+            "cut-off" => 2 * reached_by(&then, node).len() as usize <= then.nodes.len(),
+            _ => false,
         };
         let has_led = self.history.any_frame(|frame| frame.after(node).leads && frame.after(node).epoch == view);
         Some(self.has_turn(view) && was_absent && !has_led)
@@ -133,7 +134,8 @@ impl Judge<'_> {
         let last_entry = |view: &View| view.nodes[COORDINATOR.index()].node.slots.last().cloned();
         let was_running = |frame: &Frame| frame.steps < step.steps && frame.after(COORDINATOR).up;
         let before = self.history.last_frame(was_running)?;
-        let entry = last_entry(&self.history.view_after(before.steps, None))?;
+        let entry =
+            last_entry(&self.history.view_after(before.steps, Some(before.after(COORDINATOR).last_slot.max(1))))?;
         Some(entry.text == self.text("command") && step.after(COORDINATOR).last_slot < entry.index)
     }
 
@@ -154,6 +156,7 @@ impl Judge<'_> {
             std::cmp::Ordering::Equal => has_sent(&|to| to < node, &is_write_of_key),
             order => order.is_gt(),
         };
-        Some(is_higher && has_sent(&|to| to == node, &|text| text == command))
+        let has_rival = has_sent(&|_| true, &|text| text == self.text("rival"));
+        Some(is_higher && has_rival && has_sent(&|to| to == node, &|text| text == command))
     }
 }

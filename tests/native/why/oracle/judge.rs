@@ -1,5 +1,6 @@
 //! Judges one answer: its claims about entries and about what can happen.
 
+use std::borrow::Cow;
 use std::fmt::Debug;
 use std::str::FromStr;
 
@@ -10,8 +11,9 @@ use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::Value;
 use raft_playground::protocol::view::Shape;
 use raft_playground::sim::Links;
-use raft_playground::types::{NodeId, NodeSet};
+use raft_playground::types::{MessageId, NodeId, NodeSet, Process};
 
+use super::forgeries::Forgeries;
 use super::history::{Election, History, Promise, slot_of, text_of};
 use super::retired;
 use super::states::epoch_text;
@@ -65,6 +67,14 @@ pub(super) fn value_of<T: FromStr>(claim: &Claim, name: &str) -> Option<T> {
     claim.values.get(name)?.to_string().parse().ok()
 }
 
+/// Only the first fault of each kind is reported, so a quote counts under the kind of its event.
+fn kind_or_event(claim: &Claim) -> &'static str {
+    match claim.values.get("event") {
+        Some(Value::Text(Cow::Borrowed(event))) if claim.kind == "event" => event,
+        _ => claim.kind,
+    }
+}
+
 pub(super) struct Judge<'a> {
     pub history: &'a mut History,
     pub answer: &'a Explained,
@@ -72,17 +82,20 @@ pub(super) struct Judge<'a> {
     pub claim: &'a Claim,
     /// The cluster, with the slot of the claim.
     pub view: View,
+    /// A value of the claim that is replaced, to check the judge.
+    forged: Option<(&'static str, Value)>,
 }
 
 impl<'a> Judge<'a> {
     pub(super) fn new(history: &'a mut History, answer: &'a Explained) -> Self {
         let view = history.run.view(None);
-        Judge { history, answer, claim: answer.claims.first().unwrap_or_else(|| panic!("no claim: {answer:?}")), view }
+        let claim = answer.claims.first().unwrap_or_else(|| panic!("no claim: {answer:?}"));
+        Judge { history, answer, claim, view, forged: None }
     }
 
     /// What is wrong with the answer, each with the kind of its claim.
-    pub(super) fn faults(&mut self) -> Vec<(&'static str, String)> {
-        let mut faults = self.faults_in(&self.answer.claims);
+    pub(super) fn faults(&mut self, forgeries: &mut Forgeries) -> Vec<(&'static str, String)> {
+        let mut faults = self.faults_in(&self.answer.claims, forgeries);
         let has = |kinds: &[&str]| self.answer.claims.iter().any(|claim| kinds.contains(&claim.kind));
         if has(&["waiting"]) && !has(CAUSES) {
             faults.push(("waiting", "the request waits without a cause".to_string()));
@@ -92,19 +105,19 @@ impl<'a> Judge<'a> {
     }
 
     /// What is wrong with the claims that are only for programs. They must be true, but may repeat the others.
-    pub(super) fn compat_faults(&mut self) -> Vec<(&'static str, String)> {
+    pub(super) fn compat_faults(&mut self, forgeries: &mut Forgeries) -> Vec<(&'static str, String)> {
         let Explained { claims, details_from, compat_from, answer, .. } = self.answer;
         if claims.len() != answer.reasons.len() || !(*details_from..=claims.len()).contains(compat_from) {
             return vec![("", "its claims, its sentences and `compat_from` do not line up".to_string())];
         }
-        let mut faults = self.faults_in(&claims[*compat_from..]);
+        let mut faults = self.faults_in(&claims[*compat_from..], forgeries);
         if let Some(claim) = claims[..*compat_from].iter().find(|claim| retired::KINDS.contains(&claim.kind)) {
             faults.push((claim.kind, format!("a retired kind is displayed: {claim:?}")));
         }
         faults
     }
 
-    fn faults_in(&mut self, claims: &'a [Claim]) -> Vec<(&'static str, String)> {
+    fn faults_in(&mut self, claims: &'a [Claim], forgeries: &mut Forgeries) -> Vec<(&'static str, String)> {
         let mut faults = Vec::new();
         for claim in claims {
             // Many answers share claims, and a replay takes time.
@@ -113,26 +126,49 @@ impl<'a> Judge<'a> {
             }
             self.history.judged.push(claim.clone());
             self.claim = claim;
-            if claim.values.get("slot").is_some() && claim.kind != "event" {
-                self.view = self.history.run.view(Some(self.get("slot")));
-            }
+            self.show_slot();
             let verdict = self.verdict();
-            if verdict != Some(true) {
-                faults.push((claim.kind, format!("this is false ({verdict:?}): {claim:?}")));
+            if verdict == Some(true) {
+                forgeries.try_on(self);
+            } else {
+                faults.push((kind_or_event(claim), format!("this is false ({verdict:?}): {claim:?}")));
             }
             faults.extend(self.wording_fault().map(|why| (claim.kind, format!("{why}: {claim:?}"))));
         }
         faults
     }
 
+    fn show_slot(&mut self) {
+        if self.value("slot").is_some() && self.claim.kind != "event" {
+            self.view = self.history.run.view(Some(self.get("slot")));
+        }
+    }
+
+    /// Whether the claim would still count as true with another value.
+    pub(super) fn accepts_with(&mut self, name: &'static str, value: Value) -> bool {
+        let promises = self.history.promises.len();
+        self.forged = Some((name, value));
+        self.show_slot();
+        let verdict = self.verdict();
+
+        self.forged = None;
+        self.show_slot();
+        self.history.promises.truncate(promises);
+        verdict == Some(true)
+    }
+
     /// Whether the claim is true. `None` if it has no judge, or the history lacks what it refers to.
     fn verdict(&mut self) -> Option<bool> {
+        if !self.names_its_message() {
+            return Some(false);
+        }
         self.judge_reaction()
             .or_else(|| self.judge_entry())
             .or_else(|| self.judge_future())
             .or_else(|| self.judge_logs())
             .or_else(|| self.judge_state())
             .or_else(|| self.judge_rule())
+            .or_else(|| self.judge_event())
             .or_else(|| self.judge_past())
             .or_else(|| self.judge_stretch())
             .or_else(|| self.judge_link())
@@ -149,6 +185,21 @@ impl<'a> Judge<'a> {
             .or_else(|| self.judge_retired())
     }
 
+    /// Whether a claim about a message has the right sender, receiver and type.
+    fn names_its_message(&self) -> bool {
+        let Some(id) = self.optional::<MessageId>("id") else { return true };
+        let original = MessageId { copy: 0, ..id };
+        let mut sent = self.history.frames.iter().rev().flat_map(|frame| &frame.transition.sent);
+        let sent = sent.find(|message| message.id == original);
+        let is_named = |name: &str, process: Process| self.optional(name).is_none_or(|own: Process| own == process);
+        // A message that is lost in the step that sends it is not listed as sent.
+        let has_type = |kind: String| sent.is_none_or(|sent| sent.message.kind == kind);
+        is_named("from", id.from)
+            && (is_named("node", id.from) || self.claim.kind == "request-ignored")
+            && is_named("to", id.to)
+            && self.optional("message").is_none_or(has_type)
+    }
+
     /// The first claim of the answer that has one of these kinds.
     pub(super) fn other_claim(&self, kinds: &[&str]) -> Option<&'a Claim> {
         self.answer.claims.iter().find(|claim| kinds.contains(&claim.kind))
@@ -158,18 +209,26 @@ impl<'a> Judge<'a> {
         self.history.events.iter().any(|(_, event)| matches(event))
     }
 
+    /// Judges must read the claim in question through this, so that they see a forgery.
+    pub(super) fn value(&self, name: &str) -> Option<&Value> {
+        match &self.forged {
+            Some((forged, value)) if *forged == name => Some(value),
+            _ => self.claim.values.get(name),
+        }
+    }
+
     /// A value that only some claims of a kind have.
     pub(super) fn optional<T: FromStr<Err: Debug>>(&self, name: &str) -> Option<T> {
-        self.claim.values.get(name).map(|_| self.get(name))
+        self.value(name).map(|_| self.get(name))
     }
 
     pub(super) fn get<T: FromStr<Err: Debug>>(&self, name: &str) -> T {
-        let value = self.claim.values.get(name).unwrap_or_else(|| panic!("no value {name}: {:?}", self.claim));
+        let value = self.value(name).unwrap_or_else(|| panic!("no value {name}: {:?}", self.claim));
         value.to_string().parse().unwrap_or_else(|why| panic!("{name} of {:?}: {why:?}", self.claim))
     }
 
     pub(super) fn number(&self, name: &str) -> u64 {
-        match self.claim.values.get(name) {
+        match self.value(name) {
             Some(Value::Number(number)) => *number,
             _ => self.get(name),
         }
@@ -180,9 +239,7 @@ impl<'a> Judge<'a> {
     }
 
     pub(super) fn nodes(&self, name: &str) -> NodeSet {
-        let Some(Value::Nodes(nodes)) = self.claim.values.get(name) else {
-            panic!("no nodes {name}: {:?}", self.claim)
-        };
+        let Some(Value::Nodes(nodes)) = self.value(name) else { panic!("no nodes {name}: {:?}", self.claim) };
         *nodes
     }
 
@@ -198,7 +255,7 @@ impl<'a> Judge<'a> {
     }
 
     fn judge_entry(&mut self) -> Option<bool> {
-        let slot: u64 = self.claim.values.get("slot")?.to_string().parse().ok()?;
+        let slot: u64 = self.value("slot")?.to_string().parse().ok()?;
         let committed = self.history.committed.get(&slot).cloned();
         let own = || slot_of(self.card("node"), slot);
         let has = |card: &NodeCard| slot_of(card, slot).is_some() || slot < card.node.first_slot;
@@ -223,22 +280,29 @@ impl<'a> Judge<'a> {
             }
             "not-committed" => {
                 let proof = |safe: bool| self.other_claim(&[if safe { "safe" } else { "can-be-overwritten" }]);
+                let has_given_logs = !self.history.run.settings().environment.given.is_empty();
                 committed.is_none()
+                    && (has_given_logs || !self.get::<bool>("given"))
                     && self.optional("safe").is_none_or(|safe| proof(safe).is_some())
                     && own().is_some_and(|own| own.text == self.text("command") && own.epoch.text == self.text("epoch"))
             }
-            "no-overwrite-found" => committed.is_none(),
-            "superseded" => differs() && self.card("node").node.applied < slot && own()?.text == self.text("command"),
+            "no-overwrite-found" => committed.is_none() && own().is_some(),
+            "superseded" => {
+                let state = &self.card("node").node;
+                differs() && state.applied.min(state.committed) < slot && own()?.text == self.text("command")
+            }
             "differs-from-committed" => {
                 let node = self.card("node").id.index();
-                self.history.commits.iter().rev().filter(|(index, _)| *index <= slot).any(|(index, digest)| {
-                    let view = self.history.run.view_without_messages(Some(*index));
-                    match slot_of(&view.nodes[node], *index) {
-                        Some(own) => Some(&own.digest) != digest.as_ref(),
-                        // Its snapshot has one of several committed entries.
-                        None => self.history.committed[index] != *digest,
-                    }
-                })
+                let mut commits = self.history.commits.iter().rev().filter(|(index, _)| *index <= slot);
+                own()?.text == self.text("command")
+                    && commits.any(|(index, digest)| {
+                        let view = self.history.run.view_without_messages(Some(*index));
+                        match slot_of(&view.nodes[node], *index) {
+                            Some(own) => Some(&own.digest) != digest.as_ref(),
+                            // Its snapshot has one of several committed entries.
+                            None => self.history.committed[index] != *digest,
+                        }
+                    })
             }
             "other-entry" => self.nodes("nodes").iter().all(|id| {
                 let entry = slot_of(&self.view.nodes[id.index()], slot);
@@ -367,7 +431,7 @@ impl<'a> Judge<'a> {
                     events.iter().any(|event| event.kind == "restarted" && event.line.who == Some((*id).into()))
                 };
                 let restarted: NodeSet = votes.with(node).iter().filter(restarts).collect();
-                let names_restarts = votes.is_empty() || restarted == self.nodes("restarted");
+                let names_restarts = votes.is_empty() || self.value("restarted") == Some(&Value::Nodes(restarted));
                 let used_terms = self.terms_in_logs();
                 let reuses_term = events
                     .iter()
@@ -380,7 +444,9 @@ impl<'a> Judge<'a> {
                     && epoch_text(leader) == self.text("epoch")
                     && (!says("which leads") || now.is_leader() && epoch_text(now) == self.text("epoch"))
                     && (!says("after a restart") || !now.up || claim.schedule.contains(&format!("crash {node}")))
-                    && is_elected != votes.is_empty()
+                    && self.optional("restarts").is_none_or(|named: bool| named == restarts(&node))
+                    && (is_elected != votes.is_empty()
+                        || is_elected && leader.node.quorums == [NodeSet::EMPTY.with(node)])
                     && votes.iter().all(supports)
             }
             "entries-under-way" => {
@@ -393,12 +459,14 @@ impl<'a> Judge<'a> {
                 let is_skip = |claim: &Claim| claim.kind == "term-skipped" && value_of(claim, "node") == Some(node);
                 let skips_term = self.answer.claims.iter().any(is_skip);
                 match (claim.kind, outcome) {
-                    ("would-lose" | "starts-no-election", None) => true,
+                    ("would-lose", None) => true,
+                    ("starts-no-election", None) => self.card("node").node.role == self.text("role"),
                     ("would-win", Some((wins, _, after))) => {
                         let term = after.nodes[node.index()].node.epoch.as_ref().map(|epoch| epoch.number);
                         let is_used = term.is_some_and(|term| self.terms_in_logs().contains(&term));
                         wins && is_used == skips_term
-                            && claim.text.starts_with("If no message were lost") == self.has_lossy_links()
+                            && self.get::<bool>("lossy") == self.has_lossy_links()
+                            && self.get::<bool>("slow") == self.other_claim(&["timeout-too-short"]).is_some()
                     }
                     ("would-lose", Some((wins, ..))) => !wins,
                     // In the later term, a node can vote that has voted for another one in this.
@@ -429,6 +497,7 @@ impl<'a> Judge<'a> {
                         events.iter().any(|event| self.quotes(event))
                             && claim.text.contains(" would ")
                             && (!claim.text.contains("has already voted") || has_voted())
+                            && self.get::<bool>("later") == claim.text.contains(", because it")
                     }
                     _ => false,
                 }

@@ -5,6 +5,8 @@
 //! for each other protocol, and `FIRST_SEED=7` begins with that seed.
 
 mod directed;
+mod events;
+mod forgeries;
 mod frames;
 mod history;
 mod ideas;
@@ -27,7 +29,8 @@ mod succession;
 mod terms;
 mod words;
 
-use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 
 use raft_playground::node::Member;
 use raft_playground::playground::explain::Answer;
@@ -45,6 +48,7 @@ use raft_playground::types::{Span, Time};
 use crate::common::clusters::{cluster, play, play_script, scenario};
 use crate::common::settings::settings;
 use crate::common::sources::read_files;
+use forgeries::Forgeries;
 use history::History;
 use judge::Judge;
 
@@ -68,6 +72,8 @@ const PAXOS: &[&str] = &[
     "protocol=multi_paxos num_leaders=3 num_acceptors=5",
     "protocol=multi_paxos",
 ];
+const VIEWSTAMPED: &[&str] = &["protocol=viewstamped num_nodes=3", "protocol=viewstamped num_nodes=5"];
+const TWO_PHASE_COMMIT: &[&str] = &["protocol=two_phase_commit num_nodes=3"];
 
 /// What the guarantees assume not to happen. One run in three has one of these.
 const RAFT_UNSAFE_STEPS: &[&[&str]] = &[
@@ -113,6 +119,7 @@ fn questions(history: &History, draw: &mut dyn FnMut(u64) -> u64) -> Vec<String>
 struct Results {
     counts: BTreeMap<(String, &'static str), u64>,
     faults: BTreeMap<(String, &'static str), String>,
+    forgeries: Forgeries,
 }
 
 impl Results {
@@ -144,12 +151,15 @@ impl Results {
             }
 
             // What is displayed must hold up without the claims for programs.
-            let mut faults = Judge::new(history, &displayed).faults();
-            faults.extend(Judge::new(history, &answer).compat_faults());
+            let mut faults = Judge::new(history, &displayed).faults(&mut self.forgeries);
+            faults.extend(Judge::new(history, &answer).compat_faults(&mut self.forgeries));
             for (kind, why) in faults {
                 let (Answer { question, moment, .. }, all) = (&answer.answer, super::sentences(&answer.answer));
                 let fault = || format!("{name}, `{question}` at {moment}: {why}\n{all}");
-                self.faults.entry((protocol.clone(), kind)).or_insert_with(fault);
+                if let Entry::Vacant(entry) = self.faults.entry((protocol.clone(), kind)) {
+                    // A long run need not finish to be of use.
+                    println!("{}", entry.insert(fault()));
+                }
             }
         }
     }
@@ -247,6 +257,15 @@ fn check_run<P: Protocol>(seed: u64, settings: &[&str], unsafe_steps: &[&[&str]]
     }
 }
 
+/// A run with an injected bug. The bugs take turns, so only a long run of this test gets to all of them.
+fn check_run_with_bug<P: Protocol>(seed: u64, results: &mut Results) {
+    let turn = usize::try_from(seed / 4).expect("a small seed");
+    let Some(bug) = P::bugs().iter().cycle().nth(turn) else { return };
+    let needed: String = bug.with.iter().map(|(name, value)| format!(" {name}={value}")).collect();
+    let settings = format!("protocol={} bug={}{needed}", P::VOCABULARY.protocol, bug.name);
+    check_run::<P>(seed, &[&settings], &[&[]], results);
+}
+
 /// Checks at least so many claims about a protocol in random runs, and those in its directed situations.
 fn check<P: Protocol>(settings: &[&str], unsafe_steps: &[&[&str]], claims: u64, results: &mut Results) {
     let (protocol, before, first) = (P::VOCABULARY.protocol, results.total(), number("FIRST_SEED", 0));
@@ -254,13 +273,16 @@ fn check<P: Protocol>(settings: &[&str], unsafe_steps: &[&[&str]], claims: u64, 
     while results.total() < before + claims {
         check_run::<P>(seed, settings, unsafe_steps, results);
         check_swarm_run::<P>(seed, results);
+        if seed % 4 == 3 {
+            check_run_with_bug::<P>(seed, results);
+        }
         seed += 1;
     }
     for (text, script) in directed::SITUATIONS.iter().filter(|(text, _)| self::settings(text).protocol == protocol) {
         let run = play_script(&format!("num_clients=2 {text}"), &script.replace("; ", "\n"));
         check_end::<P>(&format!("{text}: {script}"), run, results);
     }
-    println!("{protocol}: {} claims, {} random runs", results.total() - before, 2 * (seed - first));
+    println!("{protocol}: {} claims, from {} seeds", results.total() - before, seed - first);
 }
 
 /// The kinds of claims in the source, each with the protocol that must reach it, if it belongs to one.
@@ -287,9 +309,8 @@ fn every_kind_of_claim_is_reached_and_every_claim_is_true() {
     let out = &mut results;
     check::<Raft>(RAFT, RAFT_UNSAFE_STEPS, claims, out);
     check::<MultiPaxos>(PAXOS, PAXOS_UNSAFE_STEPS, claims / 4, out);
-    let viewstamped = ["protocol=viewstamped num_nodes=3", "protocol=viewstamped num_nodes=5"];
-    check::<Member<Viewstamped>>(&viewstamped, OTHER_UNSAFE_STEPS, claims / 4, out);
-    check::<Member<TwoPhaseCommit>>(&["protocol=two_phase_commit num_nodes=3"], OTHER_UNSAFE_STEPS, claims / 4, out);
+    check::<Member<Viewstamped>>(VIEWSTAMPED, OTHER_UNSAFE_STEPS, claims / 4, out);
+    check::<Member<TwoPhaseCommit>>(TWO_PHASE_COMMIT, OTHER_UNSAFE_STEPS, claims / 4, out);
     check::<Member<Eventual>>(&["protocol=eventual num_nodes=3"], OTHER_UNSAFE_STEPS, claims / 4, out);
     check::<SingleServer>(&["protocol=single_server"], OTHER_UNSAFE_STEPS, claims / 4, out);
     check_end::<Raft>("a given state", play(&scenario(directed::IMPOSSIBLE_START)).into_cluster(), out);
@@ -298,12 +319,18 @@ fn every_kind_of_claim_is_reached_and_every_claim_is_true() {
         check_end::<Raft>(bug, play(&scenario(&text)).into_cluster(), out);
     }
 
-    let Results { counts, faults } = results;
+    let Results { counts, faults, forgeries } = results;
     let mut missing = declared_kinds();
     missing
         .retain(|(of, kind)| !counts.keys().any(|(protocol, own)| own == kind && of.is_none_or(|of| of == protocol)));
     let faults = Vec::from_iter(faults.into_values()).join("\n");
-    assert!(faults.is_empty() && missing.is_empty(), "{faults}\nThe kinds that no answer had: {missing:?}");
+    let unchecked = forgeries.unchecked();
+    assert!(
+        faults.is_empty() && missing.is_empty() && unchecked.is_empty(),
+        "{faults}\nThe kinds that no answer had: {missing:?}\nThe values that no judge checks: {unchecked:?}"
+    );
+    let kinds: BTreeSet<&str> = counts.keys().map(|(_, kind)| *kind).collect();
+    println!("{} kinds of claims, with {} checked values", kinds.len(), forgeries.rejected_count());
 }
 
 /// These runs lie beyond the seeds of the test above.
@@ -324,6 +351,22 @@ fn the_claims_about_rare_situations_are_true() {
     // Two messages are equally slow, and a forced timeout makes the coordinator abort.
     check_swarm_run::<Member<TwoPhaseCommit>>(902, &mut results);
     check_swarm_run::<Member<TwoPhaseCommit>>(903, &mut results);
+    // A slot is chosen long before the commit index reaches it.
+    check_swarm_run::<MultiPaxos>(907, &mut results);
+    // A late copy of an earlier request has the same command.
+    check_swarm_run::<Raft>(936, &mut results);
+    // A leader commits, crashes and restarts from its snapshot at the same time.
+    check_swarm_run::<Raft>(970, &mut results);
+    // The only remaining voter takes over at once.
+    check_run::<Raft>(961, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    // A wiped coordinator replaces committed entries with prepared ones, and aborts at the start of a long log.
+    check_run::<Member<TwoPhaseCommit>>(904, TWO_PHASE_COMMIT, OTHER_UNSAFE_STEPS, &mut results);
+    check_run::<Member<TwoPhaseCommit>>(928, TWO_PHASE_COMMIT, OTHER_UNSAFE_STEPS, &mut results);
+    // The commit index of a wiped primary is ahead of its log.
+    check_run::<Member<Viewstamped>>(916, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
+    check_run::<Member<Viewstamped>>(946, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
+    // A primary's message is delayed beyond its crash and restart.
+    check_swarm_run::<Member<Viewstamped>>(917, &mut results);
     let faults = Vec::from_iter(results.faults.into_values());
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

@@ -54,7 +54,10 @@ impl Judge<'_> {
                 frames.iter().any(|frame| {
                     let before = self.history.view_after(frame.steps - 1, None);
                     let after = self.history.view_after(frame.steps, None);
-                    reached_by(&before, node).and(absent).is_empty()
+                    let step = self.history.run.script().iter().find(|it| it.before + 1 == frame.steps);
+                    let is_unreached = |voters: &NodeSet| voters.minus(reached_by(&before, node)) == absent;
+                    step.is_some_and(|it| it.step.to_string() == self.text("step"))
+                        && quorums_of(&before, node).iter().any(is_unreached)
                         && !suffices_for(&before, node, reached_by(&before, node))
                         && suffices_for(&after, node, reached_by(&after, node))
                 })
@@ -96,12 +99,18 @@ impl Judge<'_> {
         let voters = self.nodes("voters");
         let reached = self.nodes("reached");
         let is_joint: bool = self.get("joint");
+        let one_way: Option<bool> = self.optional("one_way");
         move |view| {
             let partners = reached_by(view, node);
+            let is_one_way = |card: &NodeCard| {
+                card.up && !card.paused && is_dead(view, node, card.id) != is_dead(view, card.id, node)
+            };
+            let has_one_way_link = !nodes_where(view, is_one_way).and(voters).is_empty();
             partners.contains(node)
                 && partners.and(voters) == reached
                 && !is_majority(reached, voters)
                 && quorums_of(view, node).contains(&voters)
+                && one_way.is_none_or(|one_way| one_way == has_one_way_link)
                 && is_joint == (quorums_of(view, node).len() == 2)
         }
     }

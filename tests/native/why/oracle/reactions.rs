@@ -1,5 +1,7 @@
 //! Judges what a node is said to do about a message or a timer, and which writes a replica is said to lack.
 
+use std::collections::BTreeSet;
+
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{Message, View};
 use raft_playground::protocol::Protocol;
@@ -35,7 +37,7 @@ impl Judge<'_> {
         let request = &delivered(&frame)?.message;
         let is_copy = |other: &Message| other.id.from == id.from && other.message.label == request.label;
         let came_before = self.history.any_frame(|it| it.steps < frame.steps && delivered(it).is_some_and(is_copy));
-        Some(id.to == node.into() && came_before && is_idle(&frame, node))
+        Some(self.text("why") == "request-known" && id.to == node.into() && came_before && is_idle(&frame, node))
     }
 
     fn was_answered_before(&self) -> Option<bool> {
@@ -58,7 +60,18 @@ impl Judge<'_> {
         let node: NodeId = self.get("node");
         let have_it = holders.iter().all(|id| shows_write(&self.view, id, &command));
         let lacks_it = !shows_write(&self.view, node, &command) || self.may_repeat_effect(&command);
-        Some(!holders.is_empty() && !holders.contains(node) && have_it && lacks_it && self.times_sent(&command) > 0)
+        let key_of = |event: &LoggedEvent| text_of(event, "request").split(' ').nth(1).map(String::from);
+        let keys: BTreeSet<String> = self.history.events.iter().filter_map(|(_, event)| key_of(event)).collect();
+        let named = self.answer.claims.iter().filter(|claim| claim.kind == "write-missing").count();
+        let has_so_many_keys = named as u64 + self.number("more") <= keys.len() as u64;
+        Some(
+            has_so_many_keys
+                && !holders.is_empty()
+                && !holders.contains(node)
+                && have_it
+                && lacks_it
+                && self.times_sent(&command) > 0,
+        )
     }
 
     fn lacked_write(&mut self) -> Option<bool> {

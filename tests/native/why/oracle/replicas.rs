@@ -49,7 +49,9 @@ impl Judge<'_> {
             "no-own-entry" => {
                 let view = self.history.run.view_without_messages(None);
                 let leader = &view.nodes[self.get::<NodeId>("node").index()];
-                leader.is_leader() && log_end(leader).0 < self.number("term")
+                let lacks_noops =
+                    self.has_option("noop", "false") || self.has_event(|it| text_of(it, "option") == "noop");
+                self.leads("node", "term") && log_end(leader).0 < self.number("term") && lacks_noops
             }
             "members-in-force" => {
                 let leader: NodeId = self.get("leader");

@@ -65,6 +65,22 @@ impl Judge<'_> {
         requests
     }
 
+    /// The command of the request with the values `client` and `seq`, whether or not it has been answered.
+    pub(super) fn own_command(&self) -> Option<String> {
+        let client = Some(self.get::<ClientId>("client").into());
+        let sendings = self.history.events.iter().map(|(_, event)| event).filter(|event| event.kind == "request-sent");
+        let mut requests = sendings.filter(|event| event.line.who == client && text_of(event, "attempt") == "1");
+        let request = text_of(requests.nth(usize::try_from(self.number("seq") - 1).ok()?)?, "request");
+        // A get can also say how it is to be read.
+        Some(request.split(" by ").next()?.to_string())
+    }
+
+    /// The event that has ended the request with the values `client` and `seq`.
+    pub(super) fn own_answer(&self) -> Option<&LoggedEvent> {
+        let index = usize::try_from(self.number("seq") - 1).ok()?;
+        self.requests_of("client").get(index).map(|request| request.answer)
+    }
+
     /// The request with the values `client`, `seq` and `command`.
     fn own_request(&self) -> Option<SeenRequest<'_>> {
         let index = usize::try_from(self.number("seq") - 1).ok()?;
@@ -118,15 +134,20 @@ impl Judge<'_> {
                     is_later && proposes(event) && commits(event.line.who)
                 });
                 let is_stored = self.history.first_stored.get(&slot) == Some(span().start());
+                // Multi-Paxos can choose a slot before its commit index gets there.
+                let mut events = self.history.events.iter().map(|(_, event)| event);
+                let chosen = events.find(|it| it.kind == "slot-chosen" && text_of(it, "slot") == slot.to_string());
+                let committed = chosen.map(|event| &event.line.at).or(self.history.first_committed.get(&slot));
                 (is_proposed || is_stored)
                     && !is_replaced
-                    && self.history.first_committed.get(&slot) == Some(span().end())
+                    && committed == Some(span().end())
                     && span().end().since(*span().start()) == self.get("waited")
             }
             "waited-for-leader" => self.time_while(|frame| !frame.has_leader()) == self.get("waited"),
             "waited-for-node" => {
                 let node: NodeId = self.get("node");
-                self.time_while(|frame| !frame.after(node).up) == self.get("waited")
+                self.has_event(|event| ANSWERS.contains(&event.kind) && event.line.at == *span().end())
+                    && self.time_while(|frame| !frame.after(node).up) == self.get("waited")
             }
             "stale-read" => {
                 let read = self.own_request()?;

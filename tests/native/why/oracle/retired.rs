@@ -24,6 +24,9 @@ pub(super) const KINDS: &[&str] = &[
 impl Judge<'_> {
     pub(super) fn judge_retired(&self) -> Option<bool> {
         let node = || self.get::<NodeId>("node");
+        if KINDS.contains(&self.claim.kind) && self.value("until").is_some() && !self.ends_with_attempt() {
+            return Some(false);
+        }
         Some(match self.claim.kind {
             "links-cut" => self.nodes("nodes").iter().all(|other| is_cut(&self.view, node().into(), other.into())),
             "incoming-links-cut" => {
@@ -57,7 +60,7 @@ impl Judge<'_> {
                 let timeout: Spread = self.get("timeout");
                 let duration = self.other_claim(&["election-duration"])?;
                 timeout.to_string() == self.option("election")
-                    && duration.values.get("total") == self.claim.values.get("total")
+                    && duration.values.get("total") == self.value("total")
                     && self.get::<Spread>("total").max < timeout.min
             }
             _ => return None,

@@ -3,7 +3,7 @@
 use raft_playground::types::{ClientId, NodeId};
 
 use super::frames::{Frame, field, number_of};
-use super::history::text_of;
+use super::history::{Application, text_of};
 use super::judge::{Judge, value_of};
 
 /// The request that has arrived in a step, from its client or forwarded: `3 of c1`.
@@ -32,6 +32,7 @@ impl Judge<'_> {
                     && is_skipped
                     && (!ran_again || !self.history.assumptions_hold())
             }
+            "applied-twice" => self.has_run_twice(),
             "copy-outdated" => self.was_copy_outdated()?,
             _ => return None,
         })
@@ -60,8 +61,28 @@ impl Judge<'_> {
     /// Whether a slot has been applied with this command.
     fn was_applied(&self, slot: u64, command: &str) -> bool {
         let mut applications = self.history.applications.iter().filter(|it| it.slot == slot);
-        self.proposals(slot, command).next().is_some()
-            && applications.any(|it| command.starts_with(&format!("{} {}", it.verb, it.key)))
+        self.proposals(slot, command).next().is_some() && applications.any(|it| it.runs(command))
+    }
+
+    /// One store has seen the command in both slots. Two nodes that each apply it once, in different slots, do not count.
+    fn has_run_twice(&self) -> bool {
+        let slot = self.number("slot");
+        let again = self.number("again");
+        let command = self.text("command");
+        let applications = &self.history.applications;
+        let has_outcome = |it: &Application| it.verb == "get" || it.is_ok == (self.text("outcome") == "OK");
+        let is_first_run = |it: &Application| it.slot == slot && it.runs(&command) && has_outcome(it);
+        let repeats_first_run = |second: &Application| {
+            let is_own_slot = |it: &&Application| it.node == second.node && it.slot == slot && it.at <= second.at;
+            match applications.iter().rfind(is_own_slot) {
+                Some(own) => is_first_run(own),
+                // The node has got that slot in a snapshot.
+                None => applications.iter().any(is_first_run),
+            }
+        };
+        slot < again
+            && self.own_command() == Some(command.clone())
+            && applications.iter().any(|it| it.slot == again && it.runs(&command) && repeats_first_run(it))
     }
 
     /// "The request" is that of the first sentence.
@@ -82,7 +103,7 @@ impl Judge<'_> {
         let is_counted =
             self.number("count") == 1 || (count as u64, appends[0].steps) == (self.number("count"), first.steps);
         let is_uncommitted = first.after(node).committed < self.number("first");
-        Some(is_counted && (is_uncommitted || self.get("waiting")))
+        Some(is_counted && if self.get("waiting") { answered.is_none() } else { is_uncommitted })
     }
 
     /// "The write" is the one that the answer says a read has missed.

@@ -1,14 +1,14 @@
 //! Judges the claims about the present state of nodes and clients.
 
-use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{MessageCard, NodeCard, RunningRequest};
 use raft_playground::protocol::Value;
 use raft_playground::protocol::view::{Peer, RoleMark, Shape, Slot, SlotKind, Tally};
 use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Time};
 
+use super::frames::{Frame, field, number_of};
 use super::history::{slot_of, text_of};
 use super::judge::Judge;
-use super::reach::{nodes_where, reached_by};
+use super::reach::{nodes_where, quorums_of, reached_by};
 
 pub(super) fn epoch_text(card: &NodeCard) -> String {
     card.node.epoch.as_ref().map_or(String::new(), |epoch| epoch.text.clone())
@@ -91,6 +91,12 @@ impl Judge<'_> {
             && self.number("needed") == u64::from(voters.len() / 2 + 1)
             && have.minus(voters).is_empty()
             && have.len() <= voters.len() / 2
+    }
+
+    /// Whether the sentence says how many votes of this group a candidate has and needs. A bug can lower the latter.
+    fn tells_tally(&self, granted: NodeSet, voters: NodeSet) -> bool {
+        let needed = if self.history.is_unsafe { String::new() } else { format!("{} votes", voters.len() / 2 + 1) };
+        self.claim.text.contains(&format!("{} of the {needed}", granted.and(voters).len()))
     }
 
     /// The nodes that the leader knows to have a slot on disk.
@@ -191,20 +197,20 @@ impl Judge<'_> {
                     let ends = (self.get::<ClientId>("client").into(), node().id.into());
                     self.history.arrived.iter().any(|(id, at)| (id.from, id.to) == ends && *at >= since)
                 };
-                let last = self.claim.values.get("last").map(|_| self.number("last"));
-                let is_in_log =
-                    self.answer.claims.iter().any(|claim| {
-                        claim.kind == "in-log" && claim.values.get("node") == self.claim.values.get("node")
-                    });
-                self.running().is_some_and(|it| has_arrived(it.since))
+                let last = self.value("last").map(|_| self.number("last"));
+                let is_in_log = self
+                    .answer
+                    .claims
+                    .iter()
+                    .any(|claim| claim.kind == "in-log" && claim.values.get("node") == self.value("node"));
+                self.running().is_some_and(|it| it.seq == self.number("seq") && has_arrived(it.since))
                     && !is_in_log
                     && last.is_none_or(|last| last == node().node.last_slot && last > node().node.committed)
             }
             "in-log" => {
                 let is_proposed = node().is_leader() && node().node.quorums.is_empty();
-                let running = self.running().filter(|it| it.seq == self.number("seq"));
-                slot_of(node(), self.number("slot"))
-                    .map_or(is_proposed, |slot| running.is_none_or(|it| slot.text == it.text))
+                let command = self.own_command()?;
+                slot_of(node(), self.number("slot")).map_or(is_proposed, |slot| slot.text == command)
             }
             _ => return None,
         })
@@ -232,13 +238,22 @@ impl Judge<'_> {
                 .map(|(_, event)| event)
                 .find(|event| event.kind == kind && event.line.who == Some(node().id.into()))
         };
+        let has_proposed = || {
+            self.has_event(|event| {
+                event.kind == "slot-proposed"
+                    && event.line.who == Some(node().id.into())
+                    && ["slot", "command"].iter().all(|name| text_of(event, name) == self.text(name))
+            })
+        };
         Some(match self.claim.kind {
             "rule" => self.history.assumptions_hold(),
             "lease-unused" => self.has_option("reads", "lease") && self.has_option("withhold_votes", "false"),
             "no-sessions" => self.has_option("sessions", "false"),
             "not-refilled" => {
                 let is_counted = |peer: &Peer| (peer.node, peer.matched) == (node().id, self.number("matched"));
-                self.card("leader").node.peers.iter().any(is_counted) && node().node.last_slot < self.number("matched")
+                self.card("leader").node.peers.iter().any(is_counted)
+                    && node().node.last_slot == self.number("last")
+                    && self.number("last") < self.number("matched")
             }
             "members-changing" => {
                 let is_joint = |card: &NodeCard| {
@@ -248,7 +263,10 @@ impl Judge<'_> {
                 // A leader of the past counts as a winner, too.
                 let winners = self.history.run.candidacies().into_iter().filter(|it| it.wins);
                 let mut winners = winners.map(|it| &self.view.nodes[it.node.index()]).filter(|card| !card.is_leader());
-                is_joint(node()) && (!self.claim.text.contains("each election") || winners.all(is_joint))
+                let is_agreed: bool = self.get("agreed");
+                is_joint(node())
+                    && is_agreed == self.claim.text.contains("each election")
+                    && (!is_agreed || winners.all(is_joint))
             }
             "change-not-committed" => {
                 self.history.assumptions_hold()
@@ -275,7 +293,8 @@ impl Judge<'_> {
             "entry-of-earlier-term" => {
                 let majority =
                     node().node.quorums.iter().all(|voters| self.copies().and(*voters).len() > voters.len() / 2);
-                entry_term() == Some(self.number("entry_term"))
+                self.leads("node", "term")
+                    && entry_term() == Some(self.number("entry_term"))
                     && entry_term() < Some(term(node()))
                     && majority == self.get::<bool>("majority")
             }
@@ -297,6 +316,7 @@ impl Judge<'_> {
                 let (voters, running) = (self.nodes("voters"), self.nodes("running"));
                 let do_others_run = running != self.those(|card| card.up);
                 running == voters.and(self.those(|card| card.up))
+                    && self.nodes("nodes") == voters.minus(running)
                     && (!do_others_run || self.claim.text.contains("of these"))
                     && running.len() <= voters.len() / 2
                     && self.number("needed") == u64::from(voters.len() / 2 + 1)
@@ -315,6 +335,8 @@ impl Judge<'_> {
                     |card: &NodeCard| groups(card).iter().all(|all| reached(card).and(*all).len() > all.len() / 2);
                 let mut contenders = self.view.nodes.iter().filter(|card| Judge::has_main_timer(card));
                 reached(node()) == self.nodes("reached")
+                    && quorums_of(&self.view, node().id).into_iter().fold(NodeSet::EMPTY, NodeSet::or)
+                        == self.nodes("voters")
                     && contenders.all(|card| !has_majority(card) && reached(card).len() <= reached(node()).len())
             }
             "learners-running" => {
@@ -344,7 +366,8 @@ impl Judge<'_> {
                     };
                     (1..=self.view.committed).rev().any(is_committed) || !self.history.assumptions_hold()
                 };
-                (!self.claim.text.contains("removed") || was_voter && has_change())
+                (!self.get::<bool>("committed") || was_voter && has_change())
+                    && self.get::<bool>("committed") == self.claim.text.contains("removed")
                     && Judge::has_main_timer(card)
                     && newest().is_some_and(|newest| !voters(newest).contains(card.id))
             }),
@@ -355,6 +378,7 @@ impl Judge<'_> {
                     && self.nodes("silent").and(it.granted.or(it.refused)).is_empty()
                     && pre == (node().node.role == "pre-candidate")
                     && self.number("term") == term(node()) + u64::from(pre)
+                    && node().node.quorums.iter().all(|voters| self.tells_tally(it.granted, *voters))
             }),
             "rival-candidates" => {
                 let has_answer = |card: &NodeCard| {
@@ -381,15 +405,26 @@ impl Judge<'_> {
                 !fact(node(), "reads that wait").is_empty() && last_own("read-index-requested").is_some()
             }
             "read-behind" => {
+                let brings_index = |frame: &Frame| {
+                    let mut arrivals = frame.transition.delivered.iter().filter(|it| it.id.to == node().id.into());
+                    arrivals.any(|reply| field(reply, "readIndex") == self.text("index"))
+                };
                 !fact(node(), "reads that wait").is_empty()
+                    && self.history.any_frame(brings_index)
                     && node().node.applied == self.number("applied")
                     && self.number("applied") < self.number("index")
             }
             "back-pressure" => {
+                // The leader reports the amount with each refusal, and it stays the same as long as the log does.
+                let refusal = self.history.last_frame(|frame| frame.event(node().id, "busy").is_some())?;
+                let then = refusal.after(node().id);
+                let is_unchanged = (then.committed, then.last_slot) == (node().node.committed, node().node.last_slot);
+                let refused_with = number_of(refusal.event(node().id, "busy")?, "bytes");
                 node().is_leader()
                     && node().node.committed < node().node.last_slot
                     && self.has_option("uncommitted_bytes", &self.text("limit"))
                     && self.number("bytes") > 0
+                    && (!is_unchanged || self.number("bytes") == refused_with)
             }
             "preparing" => {
                 self.tally()
@@ -402,6 +437,7 @@ impl Judge<'_> {
                         || !self.history.assumptions_hold()
                 };
                 self.leads("node", "ballot")
+                    && has_proposed()
                     && entry_term().is_none()
                     && u64::from(self.nodes("have").len()) < self.number("needed")
                     && self.nodes("have").iter().all(has_accepted)
@@ -412,20 +448,10 @@ impl Judge<'_> {
                     && fact(node(), "next slot") == self.text("next")
                     && self.number("next") <= self.number("slot")
             }
-            "slot-taken" => {
-                let is_it = |event: &LoggedEvent| {
-                    event.kind == "slot-proposed"
-                        && ["slot", "command"].iter().all(|name| text_of(event, name) == self.text(name))
-                };
-                entry_term().is_some()
-                    && self
-                        .history
-                        .events
-                        .iter()
-                        .any(|(_, event)| is_it(event) && event.line.who == Some(node().id.into()))
-            }
+            "slot-taken" => entry_term().is_some() && has_proposed(),
             "slot-missing" => {
-                entry_term().is_some()
+                node().is_leader()
+                    && entry_term().is_some()
                     && node().node.applied + 1 == self.number("missing")
                     && self.number("missing") < self.number("slot")
             }

@@ -1,5 +1,6 @@
 //! Judges the claims about earlier events and about stretches of time.
 
+use raft_playground::playground::explain::Claim;
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::types::{ClientId, MessageId, NodeId, Process, Span, Spread, Time};
 
@@ -19,6 +20,8 @@ const REFUSALS: &[&str] = &[
     "invalid-message",
 ];
 
+const NO_VALUE: &str = "The key has no value.";
+
 fn sum(a: Spread, b: Spread) -> Spread {
     Spread { min: Span(a.min.0 + b.min.0), max: Span(a.max.0 + b.max.0) }
 }
@@ -28,8 +31,8 @@ impl Judge<'_> {
     pub(super) fn quotes(&self, event: &LoggedEvent) -> bool {
         let is_own = |name: &str| self.claim.kind == "would-refuse" && name == "node";
         event.kind == self.text("event")
-            && event.line.who.map(|who| who.to_string()) == self.claim.values.get("who").map(ToString::to_string)
-            && event.values.iter().all(|(name, value)| is_own(name) || self.claim.values.get(name) == Some(value))
+            && event.line.who.map(|who| who.to_string()) == self.value("who").map(ToString::to_string)
+            && event.values.iter().all(|(name, value)| is_own(name) || self.value(name) == Some(value))
     }
 
     /// Whether the claim has the values of an event in this step, as programs that read the JSON expect.
@@ -58,6 +61,11 @@ impl Judge<'_> {
         (all().filter(|it| !it.is_won).count() as u64, all().filter(|it| it.is_won).count() as u64)
     }
 
+    /// Whether an attempt to lead was started or won at the time `until`.
+    pub(super) fn ends_with_attempt(&self) -> bool {
+        self.history.attempts.iter().any(|attempt| attempt.at == self.get("until"))
+    }
+
     /// What was last carried out in a slot.
     fn application(&self, slot: u64) -> Option<&Application> {
         self.history.applications.iter().rfind(|it| it.slot == slot)
@@ -79,14 +87,15 @@ impl Judge<'_> {
             (1..self.number("before")).rev().find(|slot| self.application(*slot).is_some_and(changes))
         };
         Some(match self.claim.kind {
-            "event" => {
-                let steps = self.number("steps");
-                let frames = self.history.frames_between(steps.checked_sub(1)?, steps + 1);
-                frames.iter().any(|frame| frame.at == at() && frame.events.iter().any(|event| self.quotes(event)))
-            }
-            "unexamined" => self.view.steps > 20_000,
+            "unexamined" => self.view.steps > 20_000 && self.history.any_frame(|frame| frame.at == self.get("before")),
             "no-refusal" => self.events_of("node", REFUSALS).next().is_none() || self.view.steps > 20_000,
-            "message-sent" => id().copy > 0 || self.history.sent.get(&id()) == Some(&at()),
+            "message-sent" if id().copy > 0 => {
+                self.events(&["message-duplicated"]).any(|it| it.line.at == at()) || {
+                    // The network also duplicates messages at random, when they are sent.
+                    self.history.sent.get(&MessageId { copy: 0, ..id() }) == Some(&at())
+                }
+            }
+            "message-sent" => self.history.sent.get(&id()) == Some(&at()),
             "message-arrived" => self.history.arrived.get(&id()) == Some(&at()),
             "message-lost" => {
                 let is_it = |event: &LoggedEvent| {
@@ -112,17 +121,23 @@ impl Judge<'_> {
             "unanswered" => {
                 let (node, client): (Process, Process) = (self.get("node"), self.get("client"));
                 self.history.arrived.iter().any(|(id, when)| (id.from, id.to, *when) == (client, node, at()))
+                    && self.get::<bool>("logged") == self.other_claim(&["in-log"]).is_some()
                     && self.history.sent.iter().all(|(id, when)| (id.from, id.to) != (node, client) || *when <= at())
             }
             "abandoned" => {
                 let (from, to): (Process, Process) = (self.get("node"), self.get("client"));
                 let asked = self.events_of("client", &["request-sent"]).next_back()?.line.at;
-                self.history.arrived.iter().all(|(id, _)| {
-                    (id.from, id.to) != (from, to)
-                        || self.history.sent.get(id).is_none_or(|sent| *sent <= asked || *sent < at())
-                })
+                let takes_part = |frame: &Frame| {
+                    frame.events.iter().any(|event| event.line.who == Some(from))
+                        || frame.transition.delivered.iter().any(|message| message.id.to == from)
+                };
+                self.history.any_frame(|frame| frame.at == at() && takes_part(frame))
+                    && self.history.arrived.iter().all(|(id, _)| {
+                        (id.from, id.to) != (from, to)
+                            || self.history.sent.get(id).is_none_or(|sent| *sent <= asked || *sent < at())
+                    })
             }
-            "outcome-unknown" => self.events_of("client", &["request-failed"]).next().is_some(),
+            "outcome-unknown" => self.own_answer()?.kind == "request-failed",
             "throttled" => last_answer()
                 .is_some_and(|event| event.kind == "request-throttled" && text_of(event, "node") == self.text("node")),
             "turned-away" => {
@@ -130,24 +145,21 @@ impl Judge<'_> {
             }
             "applied" => {
                 let own = (at(), self.get("node"), self.number("slot"));
-                self.history.applications.iter().any(|it| (it.at, it.node, it.slot) == own)
-            }
-            "applied-twice" => {
-                let again = self.number("again");
-                let ran = |slot| self.history.applications.iter().filter(move |it| it.slot == slot);
-                let is_repeated =
-                    |first: &Application| ran(again).any(|it| (&it.verb, &it.key) == (&first.verb, &first.key));
-                let is_described = |first: &Application| {
-                    self.text("command").starts_with(&format!("{} {}", first.verb, first.key))
-                        && (first.verb == "get" || first.is_ok == (self.text("outcome") == "OK"))
-                };
-                self.number("slot") < again && ran(self.number("slot")).any(|it| is_repeated(it) && is_described(it))
+                let command = self.own_command()?;
+                self.history.applications.iter().any(|it| (it.at, it.node, it.slot) == own && it.runs(&command))
             }
             "outcome-forgotten" => {
-                let is_expired = self.events_of("client", &["request-expired"]).next().is_some();
                 let application = self.application(self.number("slot"))?;
                 let outcome = self.text("outcome");
-                is_expired && application.is_ok != outcome.starts_with("key ")
+                let is_success = outcome == "OK" || outcome.starts_with('"');
+                self.own_answer()?.kind == "request-expired"
+                    && application.runs(&self.own_command()?)
+                    && if application.verb == "get" {
+                        is_success || outcome.starts_with("key ")
+                    } else {
+                        application.is_ok == is_success
+                    }
+                    && self.events(&["entry-skipped"]).any(|event| text_of(event, "why") == "session-expired")
             }
             "snapshots-only" => {
                 let latest_first = self.events_of("node", &["snapshot-installed", "entries-stored"]).rev();
@@ -155,19 +167,30 @@ impl Judge<'_> {
                 let in_time = installs.filter(|event| event.line.at >= self.get("since"));
                 in_time.count() as u64 == self.number("count")
             }
-            "read-from-store" => happened(&["read-answered"], &|event| text_of(event, "index") == self.text("slot")),
+            "read-from-store" => {
+                let key = self.own_command()?.strip_prefix("get ").map(|key| format!("\"{key}\""))?;
+                happened(&["read-answered"], &|event| {
+                    text_of(event, "index") == self.text("slot") && text_of(event, "result").contains(&key)
+                })
+            }
             "read-by-lease" => happened(&["read-answered"], &|event| text_of(event, "how") == "lease"),
             "answer-broke-guarantee" => self.view.violation.as_ref().is_some_and(|broken| {
-                let mut answers = self.events_of("client", &["request-answered"]);
                 broken.invariant == self.text("invariant")
                     && broken.text.contains(&self.text("client"))
-                    && answers.any(|event| event.line.at >= broken.at)
+                    && self.own_answer().is_some_and(|answer| answer.line.at >= broken.at)
             }),
             "last-change" => {
                 let Application { verb, key, .. } = self.application(self.number("slot"))?;
-                changes() == Some(self.number("slot")) && self.text("command").starts_with(&format!("{verb} {key}"))
+                changes() == Some(self.number("slot"))
+                    && self.text("command").starts_with(&format!("{verb} {key}"))
+                    && (verb == "delete") == self.claim.text.ends_with(NO_VALUE)
+                    && (!self.get::<bool>("own") || self.other_claim(&["applied-twice"]).is_some())
             }
-            "no-change" => changes().is_none(),
+            "no-change" => {
+                let asks_for_key =
+                    |event: &LoggedEvent| text_of(event, "request").split(' ').nth(1) == Some(&self.text("key"));
+                changes().is_none() && self.has_event(asks_for_key) && self.claim.text.ends_with(NO_VALUE)
+            }
             "data-lost" => happened(&[if self.get("wiped") { "disk-wiped" } else { "disk-restored" }], &|_| true),
             "cluster-forced" => {
                 happened(&["admin-command-received"], &|event| text_of(event, "command") == "force-new-cluster")
@@ -176,6 +199,7 @@ impl Judge<'_> {
                 let (name, value) = (self.text("option"), self.text("value"));
                 self.events(&["option-set"]).any(|it| text_of(it, "option") == name && text_of(it, "value") == value)
                     || self.history.run.options().iter().any(|it| it.name == name && it.initial == value)
+                    || (name == "bug" && self.history.run.settings().bug.as_ref() == Some(&value))
             }
             "impossible-start" => {
                 self.history.has_broken_assumption && !self.history.run.settings().environment.given.is_empty()
@@ -197,17 +221,25 @@ impl Judge<'_> {
     pub(super) fn judge_stretch(&mut self) -> Option<bool> {
         let spread = |name: &str| self.get::<Spread>(name);
         let timeout = || Some(spread("timeout")).filter(|timeout| timeout.to_string() == self.option("election"));
+        let is_election_duration =
+            || self.other_claim(&["election-duration"]).and_then(|it| it.values.get("total")) == self.value("total");
         Some(match self.claim.kind {
             "no-elections" => {
                 let last = self.history.attempts.last().map(|attempt| attempt.at);
-                last == self.claim.values.get("since").map(|_| self.get("since")) || self.view.steps > 20_000
+                last == self.value("since").map(|_| self.get("since")) || self.view.steps > 20_000
             }
-            "elections-counted" => self.count_attempts() == (self.number("started"), self.number("won")),
+            "elections-counted" => {
+                self.ends_with_attempt() && self.count_attempts() == (self.number("started"), self.number("won"))
+            }
             "disk-slow" => self.history.write_time(self.get("node"))? == spread("write"),
             "link-slow" => self.latency("from", "to") == spread("latency"),
-            "timeout-too-short" => spread("total").min > timeout()?.max,
-            "timeout-tight" => spread("total").max >= timeout()?.min,
-            "votes-too-late" => self.answer.claims.iter().any(|claim| claim.kind == "timeout-too-short"),
+            "timeout-too-short" => is_election_duration() && spread("total").min > timeout()?.max,
+            "timeout-tight" => is_election_duration() && spread("total").max >= timeout()?.min,
+            "votes-too-late" => {
+                let is_winner =
+                    |claim: &Claim| claim.kind == "would-win" && claim.values.get("node") == self.value("node");
+                self.other_claim(&["timeout-too-short"]).is_some() && self.answer.claims.iter().any(is_winner)
+            }
             "timeouts-too-similar" => {
                 let width = timeout()?.max.0 - timeout()?.min.0;
                 let ids = || self.view.nodes.iter().map(|card| card.id);

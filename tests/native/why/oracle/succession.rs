@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::playground::view::{LostMessage, Message, View};
+use raft_playground::playground::view::{LostMessage, Message, NodeCard, View};
 use raft_playground::sim::LossReason;
 use raft_playground::types::{NodeId, Span, Time};
 
@@ -56,15 +56,7 @@ impl Judge<'_> {
             "earlier-takeover" => self.history.attempts.iter().any(|it| {
                 (it.node, it.at, it.predecessor) == (self.get("node"), self.get("at"), Some(self.get("before")))
             }),
-            "heartbeats-heard" => {
-                let leader = self.card("leader");
-                let tenure = self.history.frames_between(self.history.start_of_lead(leader.id, u64::MAX)?, u64::MAX);
-                let is_content = |node: NodeId| {
-                    tenure.iter().any(|frame| frame.arrival(leader.id, node).is_some())
-                        && !tenure.iter().any(|frame| self.is_timeout(frame, node))
-                };
-                leader.is_leader() && self.nodes("nodes").iter().all(is_content)
-            }
+            "heartbeats-heard" => self.have_heartbeats_held_back()?,
             "timer-running" => {
                 self.card("node").timers.iter().any(|it| it.name == "election" && it.due == self.get("due"))
             }
@@ -80,6 +72,25 @@ impl Judge<'_> {
             "deposed" => self.was_deposed()?,
             _ => return None,
         })
+    }
+
+    /// Each node could have timed out throughout the leader's tenure, and has heard from it often enough not to.
+    fn have_heartbeats_held_back(&mut self) -> Option<bool> {
+        let leader: NodeId = self.get("leader");
+        let elected = self.history.start_of_lead(leader, u64::MAX)?;
+        let at_election = self.history.view_after(elected, None);
+        let tenure = self.history.frames_between(elected.checked_sub(1)?, u64::MAX);
+        let is_held_back = |card: &NodeCard| {
+            let node = card.id;
+            let has_run = |frame: &Rc<Frame>| frame.after(node).up && frame.event(node, "paused").is_none();
+            let then = at_election.nodes.get(node.index());
+            let timer = then.and_then(|then| then.timers.iter().find(|timer| timer.name == "election" && !then.paused));
+            timer.is_some_and(|timer| timer.due <= self.view.now)
+                && tenure.iter().all(has_run)
+                && tenure.iter().any(|frame| frame.arrival(leader, node).is_some())
+                && !tenure[1..].iter().any(|frame| self.is_timeout(frame, node))
+        };
+        Some(self.card("leader").is_leader() && self.all(is_held_back))
     }
 
     fn has_transfer_failed(&mut self) -> Option<bool> {
@@ -150,7 +161,12 @@ impl Judge<'_> {
         let node = self.view.nodes.iter().map(|card| card.id).find(|id| self.is_timeout(&frame, *id));
         let timeout = node.map(|node| (node, frame));
 
-        let endings: &[&str] = match &self.text("how")[..] {
+        let how = self.text("how");
+        if (self.number("count") > 0) != (how == "lost") || (self.get::<Span>("gap") > Span::ZERO && how != "gap") {
+            return Some(false);
+        }
+
+        let endings: &[&str] = match &how[..] {
             "crashed" => &["crashed", "write-torn", "panicked"],
             "lost-quorum" => &["quorum-lost", "ballot-abandoned"],
             "retired" => &["leader-retired"],
@@ -233,7 +249,9 @@ impl Judge<'_> {
                 count as u64 == self.number("count")
             }
             "delayed" => {
-                let tenure = self.history.frames_between(elected, timeout.steps).iter();
+                // In Viewstamped Replication, a primary that restarts goes on with its view.
+                let is_in_tenure = |frame: &&Rc<Frame>| frame.after(leader).epoch == timeout.before(leader).epoch;
+                let tenure = self.history.frames_between(0, timeout.steps).iter().filter(is_in_tenure);
                 let early = tenure.filter(|frame| timeout.at.since(frame.at) > Span::millis(40));
                 early.flat_map(|frame| &frame.transition.sent).any(|sent| {
                     let end = self.history.arrived.get(&sent.id).or(self.history.lost.get(&sent.id));

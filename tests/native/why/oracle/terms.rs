@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use raft_playground::playground::Playground;
-use raft_playground::playground::view::NodeCard;
+use raft_playground::playground::view::{Message, NodeCard};
 use raft_playground::types::{NodeId, NodeSet, Span, Time};
 
 use super::frames::{Frame, field, number_of};
@@ -36,6 +36,10 @@ fn refused_vote(frame: &Frame) -> Option<RefusedVote> {
         term: field(request, "term").parse().ok()?,
         why: text_of(event, "why"),
     })
+}
+
+fn is_granted(reply: &Message) -> bool {
+    field(reply, "voteGranted") == "true"
 }
 
 fn term_of(start: &Start) -> u64 {
@@ -116,7 +120,7 @@ impl Judge<'_> {
                 let election = self.history.frames_between(start.steps, won.steps + 1);
                 election.iter().filter_map(|frame| frame.arrival(*voter, node)).any(|reply| {
                     reply.message.kind == "RequestVoteReply"
-                        && field(reply, "voteGranted") == "true"
+                        && is_granted(reply)
                         && field(reply, "term") == epoch.to_string()
                 })
             };
@@ -128,6 +132,26 @@ impl Judge<'_> {
         })
     }
 
+    /// A candidate and the nodes from which it got such a reply for its term, while it was running in that term.
+    fn repliers_to(&self, start: &Start, matches: fn(&Message) -> bool) -> NodeSet {
+        let candidate = start.node;
+        let later = self.history.frames_between(start.steps, u64::MAX).iter();
+        let is_campaigning = |frame: &&Rc<Frame>| {
+            let has_given_up = frame.events.iter().any(|event| {
+                event.line.who == Some(candidate.into()) && ["election-lost", "pre-vote-started"].contains(&event.kind)
+            });
+            frame.after(candidate).epoch == term_of(start) && !has_given_up
+        };
+        let arrivals = later.take_while(is_campaigning).flat_map(|frame| &frame.transition.delivered);
+        let replies = arrivals.filter(|message| {
+            message.id.to == candidate.into()
+                && message.message.kind == "RequestVoteReply"
+                && field(message, "term") == term_of(start).to_string()
+                && matches(message)
+        });
+        replies.filter_map(|reply| reply.id.from.to_string().parse().ok()).chain([candidate]).collect()
+    }
+
     fn were_lost(&self, terms: RangeInclusive<u64>) -> bool {
         let nodes = self.nodes("nodes");
         let candidates = |epoch: u64| self.candidates_in(epoch..=epoch).and(nodes);
@@ -137,10 +161,10 @@ impl Judge<'_> {
         let refusals: Vec<_> = refusals.filter(|it| terms.contains(&it.term) && nodes.contains(it.candidate)).collect();
 
         let is_reason = match &self.text("how")[..] {
-            "no-majority" => self
-                .starts_in(terms)
-                .filter(|start| nodes.contains(start.node))
-                .all(|start| !suffices_for(&start.view, start.node, reached_by(&start.view, start.node))),
+            "no-majority" => self.starts_in(terms).filter(|start| nodes.contains(start.node)).all(|start| {
+                let is_too_few = |nodes: NodeSet| !suffices_for(&start.view, start.node, nodes);
+                is_too_few(reached_by(&start.view, start.node)) && is_too_few(self.repliers_to(start, |_| true))
+            }),
             "split" => terms.into_iter().all(|epoch| {
                 candidates(epoch).len() > 1 && refusals.iter().any(|it| it.term == epoch && it.why == "already-voted")
             }),
@@ -154,10 +178,14 @@ impl Judge<'_> {
                     |epoch| refusers.iter().all(|voter| nodes.iter().all(|it| has_refused(voter, it, epoch)));
                 !refusers.is_empty() && terms.into_iter().all(have_all_refused)
             }
-            "unanswered" => true,
+            "unanswered" => self
+                .starts_in(terms)
+                .filter(|start| nodes.contains(start.node))
+                .all(|start| !suffices_for(&start.view, start.node, self.repliers_to(start, is_granted))),
             _ => false,
         };
-        all_have_stood && all_were_lost && is_reason
+        let is_open = self.view.nodes.iter().all(|card| term(card) <= self.number("last"));
+        all_have_stood && all_were_lost && is_reason && is_open == self.get::<bool>("open")
     }
 
     /// The tie is the last split vote that the answer has told of.
