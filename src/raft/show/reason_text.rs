@@ -95,7 +95,8 @@ impl VoteRefusal {
                 "A node votes only for a candidate whose log is at least as up to date as its own: its last entry has a later term, or the same term and no lower index. So each new leader has all committed entries."
             }
             VoteRefusal::LeaderHeard => {
-                "A node does not help to replace a leader that it has recently heard from, or may have heard from just before a restart."
+                "A node does not help to replace a leader that it has recently heard from, or may have heard from just \
+                 before a restart."
             }
             VoteRefusal::IsLeader => "A leader that withholds its vote helps no other node to replace it.",
             VoteRefusal::LowerPriority { .. } => {

@@ -63,8 +63,8 @@ impl Condition {
         formula.map_or_else(|| self.clone(), |formula| formula.plain)
     }
 
-    /// If the condition is about a field of a node: that node, the field and its value. For `highest`, it is the node in
-    /// which the field is highest.
+    /// If the condition is about a field of a node: that node, the field and its value. For `highest`, it is the node
+    /// in which the field is highest.
     pub(in crate::scenario) fn observe_field(&self, cluster: &Playground) -> Option<(NodeId, NodeField, String)> {
         let Formula { plain: Condition::Node(node, field, _), is_highest, .. } = self.formula(cluster).ok()? else {
             return None;

@@ -53,7 +53,7 @@ impl Judge<'_> {
         Some(id.to == client.into() && has_ended && frame.events.is_empty() && frame.transition.sent.is_empty())
     }
 
-    /// The stores of the holders show the write. That of the node does not, unless an earlier write had the same effect.
+    /// The holders' stores show the write. The node's does not, unless an earlier write had the same effect.
     fn lacks_write(&self) -> Option<bool> {
         let command = self.text("command");
         let holders = self.nodes("holders");

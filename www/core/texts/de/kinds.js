@@ -34,8 +34,8 @@ const WORDS = {
   local: 'Er hat keinen anderen Server gefragt, also kann der Wert veraltet sein.',
 };
 const timer = (/** @type {Values} */ values) => (values.timer === 'election' ? 'Wahl-Timer' : 'Timer „{timer}“');
-const timeout = (/** @type {Values} */ values) =>
-  values.why ? '{who} {why}.' : `Der ${timer(values)} von {who} läuft ab.`;
+/** @param {Values} values */
+const timeout = (values) => (values.why ? '{who} {why}.' : `Der ${timer(values)} von {who} läuft ab.`);
 const nodes = (/** @type {Values} */ values) => (values.nodes === 'all' ? 'allen Servern' : '{nodes}');
 
 /** @type {import('../phrases.js').Kinds} */
