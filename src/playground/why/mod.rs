@@ -53,8 +53,8 @@
 //    `wording/references.rs` if it needs one, and a German sentence in `www/core/texts/de/`: `accounts.js` for a
 //    finding of an account, and `claims.js` for a fact.
 // 4. Add a judge in `tests/native/why/oracle/`: a match arm for the kind, in one of the functions that `Judge::verdict`
-//    calls. `words.rs` has the rules for its wording. If random runs don't reach the sentence, add a situation to
-//    `directed.rs`.
+//    calls. It must compare each value with the run, which `forgeries.rs` tests. `words.rs` has the rules for its
+//    wording. If random runs don't reach the sentence, add a situation to `directed.rs`.
 // 5. Add a transcript (see `tests/native/why/transcripts.rs`), and regenerate the transcripts and `docs/kinds.md`.
 //
 // The sentences about causes and repairs have no findings, and are worded in `experiments/*_text.rs`. A sentence that

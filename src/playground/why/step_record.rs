@@ -247,7 +247,8 @@ impl StepRecord {
     }
 
     pub(super) fn is_election_timeout(&self) -> bool {
-        self.timer_fired.is_some_and(|node| self.changes_election_of(node.into()))
+        // A pre-vote that repeats the last one changes nothing in its node.
+        self.timer_fired.is_some_and(|node| self.changes_election_of(node.into()) || self.has(kind!(PreVoteStarted)))
     }
 
     /// `None` unless a leader steps down because it learns of a later term.

@@ -35,7 +35,8 @@ impl DescribeNote for Note {
                 } else {
                     sentence!("election-lost"(term, pre), "gives up the election: it cannot win term {term}")
                 };
-                (Story, "Raft §5.2", text)
+                // In the paper, a candidate remains one until it wins, hears of a leader or times out (Figure 4).
+                (Story, "etcd: lost election", text)
             }
             Note::VoteGranted { candidate, term, again } => {
                 let (weight, votes) = if *again { (Detail, "confirms its vote") } else { (Story, "votes") };

@@ -5,10 +5,10 @@ use std::ops::Range;
 use crate::playground::timeline::EventData;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::{
-    Account, Facts, Finding, MAX_REPLAYS, Minority, Run, StepIndex, StepRecord, first_fact, kind,
+    Account, ElectionEvent, Facts, Finding, MAX_REPLAYS, Minority, Run, StepIndex, StepRecord, first_fact, kind,
 };
 use crate::protocol::Point;
-use crate::types::NodeId;
+use crate::types::{NodeId, Span, Time};
 
 /// Whom a node reaches in this view, if those are too few for one of its quorums. `None` if it reaches its quorums, has
 /// none, or does not run.
@@ -75,10 +75,20 @@ pub(crate) fn find_steady_followers(run: &Run<'_>, leader: NodeId) -> Option<Fin
             let has_timed_out = step.timer_fired == Some(node) && step.is_election_timeout();
             has_timed_out || step.has_at(node, kind!(Restarted | Paused | MemberRemoved))
         };
-        hears_leader && would_have_timed_out && !tenure.iter().any(is_interrupted)
+        // The user or a bug can reset a timer, too.
+        let has_heard_often = longest_silence(run, win, node) <= run.longest_timeout();
+        hears_leader && would_have_timed_out && has_heard_often && !tenure.iter().any(is_interrupted)
     };
     let nodes = run.nodes_where(&is_steady).and(run.node(leader).voters()).without(leader);
     Some(Finding::HeartbeatsHeard { leader, nodes: nodes.nonempty()? })
+}
+
+/// The longest time since a win in which no message from the winner has arrived at a node.
+fn longest_silence(run: &Run<'_>, win: &ElectionEvent, node: NodeId) -> Span {
+    let brings_message = |step: &&StepRecord| step.sender() == Some(win.node) && step.arrived[0].to == node.into();
+    let arrivals = run.record.steps[win.step..].iter().filter(brings_message).map(|step| step.at);
+    let times: Vec<Time> = [win.at].into_iter().chain(arrivals).chain([run.view.now]).collect();
+    times.windows(2).map(|pair| pair[1].since(pair[0])).fold(Span::ZERO, Span::max)
 }
 
 /// Explains why a leader has no majority now. If it can still send but hears nothing, adds that its heartbeats keep the

@@ -58,7 +58,9 @@ pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot, safe: Opt
         Some(false) => ", and it is not safe",
         None => "",
     };
-    let given = run.elects_by_votes() && run.record.is_complete && run.record.proposal_of(entry).is_none();
+    // With a bug, a node can append entries in a term that it has not won.
+    let was_appended = run.record.proposal_of(entry).is_some() || run.record.steps.iter().any(|step| step.proposes_entry(entry));
+    let given = run.elects_by_votes() && run.record.is_complete && !was_appended;
     let state = if run.source.decides_slots_separately() {
         // Acceptors can have chosen a command without any process knowing it.
         "known to be chosen"

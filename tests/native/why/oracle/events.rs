@@ -62,6 +62,8 @@ impl Judge<'_> {
         let event = frame.events.iter().find(|event| self.quotes(event))?;
         let has_true_reason = match event.line.who {
             _ if event.kind == "message-lost" => self.was_lost_as_told(&frame, event)?,
+            // A node with a bug gives its own reasons, which are wrong just as it is.
+            Some(Process::Node(_)) if self.history.run.settings().bug.is_some() => true,
             Some(Process::Node(node)) => self.has_true_reason(&Quoted { frame: &frame, event, node })?,
             _ => true,
         };

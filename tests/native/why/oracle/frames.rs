@@ -103,10 +103,10 @@ impl History {
         &self.frames[first..end.max(first)]
     }
 
-    /// The step in which a node last began to lead before the step `before`.
+    /// The step in which a node last began to lead before the step `before`. A primary that restarts only goes on.
     pub(super) fn start_of_lead(&self, node: NodeId, before: u64) -> Option<u64> {
-        let begins = |frame: &Frame| frame.steps < before && frame.after(node).leads && !frame.before(node).leads;
-        self.last_frame(begins).map(|frame| frame.steps)
+        let begins = |frame: &Frame| frame.after(node).leads && !frame.before(node).leads && !frame.has("restarted");
+        self.last_frame(|frame| frame.steps < before && begins(frame)).map(|frame| frame.steps)
     }
 
     /// The cluster after so many steps, with its logs from a slot on.

@@ -403,7 +403,15 @@ impl<'a> Judge<'a> {
                 let is_elected = was_elected(node);
                 let supports = |id: NodeId| {
                     let voter = &after.nodes[id.index()].node;
-                    voter.epoch == leader.node.epoch && (voter.vote == Some(node) || voter.role == "acceptor")
+                    // With a bug, a voter can have forgotten its vote again.
+                    let is_own_vote = |event: &LoggedEvent| {
+                        ["vote-granted", "elected"].contains(&event.kind)
+                            && event.line.who == Some(id.into())
+                            && text_of(event, "term") == epoch_text(leader)
+                            && (id == node || text_of(event, "candidate") == node.to_string())
+                    };
+                    voter.epoch == leader.node.epoch
+                        && (voter.vote == Some(node) || voter.role == "acceptor" || events.iter().any(is_own_vote))
                 };
                 let is_chosen = || {
                     events.iter().any(|event| event.kind == "slot-chosen" && text_of(event, "slot") == slot.to_string())
@@ -496,7 +504,7 @@ impl<'a> Judge<'a> {
                         let has_voted = || self.card("who").node.vote == Some(self.get("other"));
                         events.iter().any(|event| self.quotes(event))
                             && claim.text.contains(" would ")
-                            && (!claim.text.contains("has already voted") || has_voted())
+                            && (!claim.text.contains("has already voted") || has_voted() || self.history.is_unsafe)
                             && self.get::<bool>("later") == claim.text.contains(", because it")
                     }
                     _ => false,

@@ -79,7 +79,8 @@ impl Judge<'_> {
                 let view = self.history.run.view_without_messages(Some(stored + 1));
                 slot_of(&view.nodes[card.id.index()], stored + 1).is_some_and(|entry| !entry.committed)
             };
-            lacks_next && (stored == 0 || has(stored) != Some(false))
+            // After a violation, the node can count other entries as committed than the rest do.
+            lacks_next && (stored == 0 || has(stored) != Some(false) || self.view.violation.is_some())
         } else {
             card.up || known == card.node.last_slot
         }

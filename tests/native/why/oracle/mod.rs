@@ -367,6 +367,10 @@ fn the_claims_about_rare_situations_are_true() {
     check_run::<Member<Viewstamped>>(946, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
     // A primary's message is delayed beyond its crash and restart.
     check_swarm_run::<Member<Viewstamped>>(917, &mut results);
+    // A leader ignores later terms, a follower repeats its pre-vote, and a leader counts replicas that do not exist.
+    check_run::<Raft>(951, &["bug=higher_term_stay_leader"], &[&[]], &mut results);
+    check_run::<Raft>(959, &["bug=pre_vote_answers_dropped pre_vote=true"], &[&[]], &mut results);
+    check_run::<Raft>(999, &["bug=match_is_leader_last"], &[&[]], &mut results);
     let faults = Vec::from_iter(results.faults.into_values());
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

@@ -231,8 +231,10 @@ impl Judge<'_> {
                 && field(reply, "matchIndex").parse().is_ok_and(|it: u64| it >= last)
         };
         let had_it_on_disk = |node: NodeId| {
-            if node == leader {
-                return after.nodes[leader.index()].node.durable >= Some(last);
+            // An acknowledgment proves nothing if the node has a bug.
+            if node == leader || self.history.is_unsafe {
+                let own = &after.nodes[node.index()].node;
+                return own.durable.unwrap_or(own.last_slot) >= last;
             }
             let earlier = self.history.frames_between(0, commit.steps + 1);
             earlier.iter().rev().filter_map(|frame| frame.arrival(node, leader)).any(is_acknowledgment)

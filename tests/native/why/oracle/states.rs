@@ -88,9 +88,9 @@ impl Judge<'_> {
         let (voters, have) = (self.nodes("voters"), self.nodes("have"));
         let is_group = self.card("node").is_leader() && self.card("node").node.quorums.contains(&voters);
         is_group
-            && self.number("needed") == u64::from(voters.len() / 2 + 1)
+            && self.needs_majority_of(voters)
             && have.minus(voters).is_empty()
-            && have.len() <= voters.len() / 2
+            && u64::from(have.len()) < self.number("needed")
     }
 
     /// Whether the sentence says how many votes of this group a candidate has and needs. A bug can lower the latter.
@@ -317,9 +317,9 @@ impl Judge<'_> {
                 let do_others_run = running != self.those(|card| card.up);
                 running == voters.and(self.those(|card| card.up))
                     && self.nodes("nodes") == voters.minus(running)
-                    && (!do_others_run || self.claim.text.contains("of these"))
-                    && running.len() <= voters.len() / 2
-                    && self.number("needed") == u64::from(voters.len() / 2 + 1)
+                    && (!do_others_run || voters.len() == 1 || self.claim.text.contains("of these"))
+                    && u64::from(running.len()) < self.number("needed")
+                    && self.needs_majority_of(voters)
                     && none_wins()
             }
             "no-majority-reachable" => {

@@ -118,9 +118,13 @@ impl Judge<'_> {
         })
     }
 
-    /// The elections that `node` has started or won from the time `since` on.
+    /// The elections that `node` has started or won from the time `since` on, or from its restart at that time.
     fn attempts_since(&self) -> Vec<&Attempt> {
-        self.history.attempts.iter().filter(|it| it.node == self.get("node") && it.at >= self.get("since")).collect()
+        let node: NodeId = self.get("node");
+        let since: Time = self.get("since");
+        let restart = self.history.last_frame(|frame| frame.at == since && frame.event(node, "restarted").is_some());
+        let is_counted = |it: &&Attempt| it.at >= since && restart.as_ref().is_none_or(|frame| frame.steps < it.steps);
+        self.history.attempts.iter().filter(|it| it.node == node).filter(is_counted).collect()
     }
 
     /// Whether one of these times is `since`, and there are `count` of them from then on.
@@ -249,9 +253,7 @@ impl Judge<'_> {
                 count as u64 == self.number("count")
             }
             "delayed" => {
-                // In Viewstamped Replication, a primary that restarts goes on with its view.
-                let is_in_tenure = |frame: &&Rc<Frame>| frame.after(leader).epoch == timeout.before(leader).epoch;
-                let tenure = self.history.frames_between(0, timeout.steps).iter().filter(is_in_tenure);
+                let tenure = self.history.frames_between(elected.saturating_sub(1), timeout.steps).iter();
                 let early = tenure.filter(|frame| timeout.at.since(frame.at) > Span::millis(40));
                 early.flat_map(|frame| &frame.transition.sent).any(|sent| {
                     let end = self.history.arrived.get(&sent.id).or(self.history.lost.get(&sent.id));

@@ -19,6 +19,9 @@ const ELECTION_TIME: Span = Span::millis(500);
 /// The reasons for which a voter refuses a candidate whose log is behind.
 const OLD_LOG: [&str; 3] = ["log-empty", "log-shorter", "log-older"];
 
+/// The events with which a candidate stops counting votes, although it stays in its term.
+const GIVING_UP: [&str; 3] = ["election-lost", "pre-vote-started", "leader-recognized"];
+
 /// A voter has refused a candidate. Pre-votes do not count.
 struct RefusedVote {
     voter: NodeId,
@@ -138,7 +141,7 @@ impl Judge<'_> {
         let later = self.history.frames_between(start.steps, u64::MAX).iter();
         let is_campaigning = |frame: &&Rc<Frame>| {
             let has_given_up = frame.events.iter().any(|event| {
-                event.line.who == Some(candidate.into()) && ["election-lost", "pre-vote-started"].contains(&event.kind)
+                event.line.who == Some(candidate.into()) && GIVING_UP.contains(&event.kind)
             });
             frame.after(candidate).epoch == term_of(start) && !has_given_up
         };

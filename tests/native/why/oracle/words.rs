@@ -23,7 +23,7 @@ impl Judge<'_> {
     pub(super) fn wording_fault(&self) -> Option<&'static str> {
         let (claim, protocol) = (self.claim, &self.history.run.settings().protocol[..]);
         let text = format!("{} {}", claim.text, claim.section).to_lowercase();
-        let says = |word: &str| text.split(|c: char| !c.is_alphanumeric()).any(|own| own == word);
+        let says = |word: &str| text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|own| own == word);
         let is_quote = ["event", "rule", "violation", "guarantee", "answer-broke-guarantee"].contains(&claim.kind);
         // These say "can" of a link, of a protocol in general, or of what the logs allow.
         let needs_no_schedule =

@@ -1,6 +1,7 @@
 //! Explains how a Raft leader committed an entry, and how the entry outlasted the leaders before and after that.
 
 use crate::playground::timeline::EventData;
+use crate::playground::view::lookup::holders_of;
 use crate::playground::view::{DetailedView, NodeCard};
 use crate::playground::why::finding::Commit;
 use crate::playground::why::mechanisms::{
@@ -32,7 +33,12 @@ pub(super) fn account_for_commit(
     let view = run.view_of_slot_after(step, slot)?;
     let card = view.card(leader);
     let entry = card.slot(slot)?;
-    let commit = Commit { step, leader, last, replicas: counted_replicas(run, card, last, step)? };
+    let mut replicas = counted_replicas(run, card, last, step)?;
+    // With a bug or after a wipe, a leader can count replicas that do not exist.
+    if !run.assumptions_hold() {
+        replicas = replicas.and(replicas_on_disk(&view, entry, last)).nonempty()?;
+    }
+    let commit = Commit { step, leader, last, replicas };
     let proposal = record.proposal_of(entry);
 
     let mut account = Account::since_step(run, Some(step), Situation::Ordinary("committed"), Finding::Committed(slot));
@@ -79,6 +85,13 @@ fn counted_replicas(run: &Run<'_>, leader: &NodeCard, slot: u64, step: StepIndex
     let last_reply = run.step(step).sender().filter(|sender| leader.peer(*sender).is_none());
     let own = leader.node.durable.is_none_or(|durable| durable >= slot).then_some(leader.id);
     Some(acknowledged.chain(last_reply).chain(own).collect())
+}
+
+/// The nodes that have an entry, and their logs on disk up to the slot `last`.
+fn replicas_on_disk(view: &DetailedView, entry: &Slot, last: u64) -> NodeSet {
+    let has_entry = |card: &NodeCard| holders_of(view, entry).contains(card.id) || card.node.first_slot > entry.index;
+    let is_written = |card: &NodeCard| card.node.durable.unwrap_or(card.node.last_slot) >= last;
+    view.nodes.iter().filter(|card| has_entry(card) && is_written(card)).map(|card| card.id).collect()
 }
 
 /// Explains how an entry outlasted the leader that appended it, up to the election of the leader that has committed it.

@@ -48,7 +48,7 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Di
     let account = if let Some(loss) = loss {
         Some(account_for_lost_entry(run, &facts, slot, loss))
     } else if let Some(mut discard) = account_for_discarded_entry(run, asked, slot) {
-        discard.mechanism.insert(0, Finding::CommittedInstead(slot));
+        discard.mechanism.insert(0, describe_commit_despite_discard(run, &discard, slot));
         Some(discard)
     } else if let Some(mut lag) = asked.and_then(|card| lag::account_for_lag(run, &facts, card, slot)) {
         lag.mechanism.insert(0, Finding::Committed(slot));
@@ -57,6 +57,18 @@ pub(super) fn diagnose(run: &Run<'_>, asked: Option<&NodeCard>, slot: u64) -> Di
         commit::account_for_commit(run, slot, is_forgotten, safety)
     };
     Diagnosis::new(run, account, facts)
+}
+
+/// Says that another entry is committed in the slot of a discarded one. If the run breaks the protocol's assumptions,
+/// the discarded entry can be the committed one itself.
+fn describe_commit_despite_discard(run: &Run<'_>, discard: &Account, slot: u64) -> Finding {
+    let committed = progress::committed_entry(run.view, slot).map(|(_, entry)| &entry.digest);
+    match &discard.opening[0] {
+        Finding::Discarded { entry, .. } if entry.committed || Some(&entry.digest) == committed => {
+            Finding::Committed(slot)
+        }
+        _ => Finding::CommittedInstead(slot),
+    }
 }
 
 /// Notes when and why an entry was committed.
