@@ -92,10 +92,11 @@ impl Raft {
         };
 
         if config.has_bug(RaftBug::LocalRead) && how != Read::Follower {
+            let reported_as = if how == Read::Log { Read::Index } else { how };
             if how != Read::Lease || !leader.has_lease() {
                 out.breach(Breach::new("bug-local-read"));
+                out.remark(|| self.remark_on_unconfirmed_read(request, reported_as));
             }
-            let reported_as = if how == Read::Log { Read::Index } else { how };
             return self.answer_read(request, reported_as, out);
         }
         // A lease rules out a newer leader, but a new leader may still not know what its predecessors have committed.

@@ -9,7 +9,8 @@ import { Scenes } from '../views/story/scenes.js';
 import { textsOf } from '../views/story/recorded-texts.js';
 import { reasonFor } from '../views/story/quiz.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
-import { claims, faults, kinds } from '../core/texts/de/live.js';
+import { claims as stageClaims, faults, kinds } from '../core/texts/de/live.js';
+import { bugClaims } from '../views/why/texts/de/bugs.js';
 import { wasm } from './packages.js';
 
 const readRecorded = async (path) => JSON.parse(await readFile(`www/pkg/recordings/${path}`, 'utf8'));
@@ -133,6 +134,7 @@ const CLAIMS_NOT_TRANSLATED = ['event', 'note', 'rule', 'no-violation'];
 
 test('every claim that the stage can show has a translation, which uses only values that its kind has', async () => {
   const documented = new Map(await documentedKinds('claims'));
+  const claims = { ...stageClaims, ...bugClaims };
   const needed = [...documented.keys()].filter((kind) => !CLAIMS_NOT_TRANSLATED.includes(kind));
   // Some kinds occur only as the faults of an experiment.
   const translated = new Set([...Object.keys(claims), ...Object.keys(faults).filter((kind) => documented.has(kind))]);

@@ -1,13 +1,23 @@
 //! What a Raft node adds to its events, see [`Remark`].
 
 use super::note_text::vote_refused;
-use crate::protocol::{Remark, Sentence, already_counted, known_entries, nothing_new, reason};
+use crate::kv::{Read, Request, schedule_text};
+use crate::protocol::{Remark, Sentence, already_counted, known_entries, nothing_new, reason, sentence};
 use crate::raft::progress::ProgressState;
 use crate::raft::state::Role;
 use crate::raft::{AppendEntries, AppendResult, Config, InstallSnapshot, Message, Raft, RequestVote, VoteRefusal};
 use crate::types::{LogIndex, NodeId, Term};
 
 impl Raft {
+    /// Says that a leader with the bug `local_read` has neither a lease nor a confirmation, although its note claims so.
+    pub(in crate::raft) fn remark_on_unconfirmed_read(&self, request: &Request, how: Read) -> Option<Remark> {
+        let result = schedule_text(&request.command, &self.state_machine.store.get(request.command.key()?));
+        Some(Remark::Rewording(sentence!(
+            "read-answered"(result, index = self.applied, how, unconfirmed = true),
+            "{result} at entry {index}: because of a bug, it has not checked that it still leads"
+        )))
+    }
+
     /// A note does not know whose it is, so it would say that n2 has voted for n2.
     pub(in crate::raft) fn remark_on_own_vote(&self, candidate: NodeId, why: VoteRefusal) -> Option<Remark> {
         (why == VoteRefusal::VotedFor(self.id)).then(|| {

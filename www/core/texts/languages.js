@@ -14,9 +14,10 @@ import { glossary, texts } from './en/stage.js';
  * @property {string} tag `en`
  * @property {typeof texts} texts
  * @property {typeof glossary} glossary
- * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[]) =>
- *   string} translate what a shipped story or the simulation says; other texts stay as they are. `source` is the event
- *   or the refusal that the text tells, or the claims that it consists of.
+ * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[],
+ *   ownClaims?: Kinds) => string} translate what a shipped story or the simulation says; other texts stay as they are.
+ *   `source` is the event or the refusal that the text tells, or the claims that it consists of. `ownClaims` has the
+ *   sentences for claims that only the caller shows.
  */
 
 /** @import { FormerSentences } from './former-sentences.js' */
@@ -168,10 +169,11 @@ export async function loadLanguage(wanted) {
     tag,
     texts: { ...texts, ...own.texts },
     glossary: Object.values(own.glossary),
-    translate: (text, source) =>
+    translate: (text, source, ownClaims) =>
       Array.isArray(source)
-        ? (translateNames(find.translateClaims(source, translation)) ??
-          find.translatePhrases(text, translation.phrases))
+        ? (translateNames(
+            find.translateClaims(source, { ...translation, claims: { ...translation.claims, ...ownClaims } }),
+          ) ?? find.translatePhrases(text, translation.phrases))
         : (fromKind(source) ?? fromStory(text) ?? find.translatePhrases(text, translation.phrases)),
   };
 }

@@ -12,8 +12,10 @@ const VERDICTS = [
   ...['committed', 'discarded', 'superseded', 'differs-from-committed', 'lost', 'replaced'],
   ...['safe', 'can-be-overwritten', 'no-overwrite-found', 'no-entry'],
 ];
+/** What an answer says about an injected bug, which a lecture's story tells itself. */
+const BUG_NOTES = ['bug-described', 'bug-acted', 'bug-lost-entry', 'bug-won-without-entry'];
 /** These claims would take the room of the reason. */
-const ASIDES = ['can-be-committed', 'other-entry', 'winners-log', 'electable-holders'];
+const ASIDES = ['can-be-committed', 'other-entry', 'winners-log', 'electable-holders', ...BUG_NOTES];
 /**
  * In an answer to `elections`, the part about each node begins with one of these. The value says whether it leads or
  * wins.
@@ -24,7 +26,7 @@ const ELECTION_VERDICTS = { leads: true, 'would-win': true, 'would-lose': false 
 /** The claims that say why no node at all can win. */
 const OBSTACLES = ['voters-down', 'no-voter-runs', 'no-majority-reachable'];
 /** What an answer says about its experiments without carrying one. */
-const EXPERIMENT_NOTES = ['schedules-agree', 'no-cause', 'budget-spent'];
+const EXPERIMENT_NOTES = ['schedules-agree', 'no-cause', 'budget-spent', ...BUG_NOTES];
 
 /**
  * The verdict on an entry, and as many of its reasons as fit.

@@ -54,7 +54,8 @@ function withNamedViolation(claim, session) {
 function wordClaim(claim, session, language) {
   const source = sourceOf(bareClaim(claim, session.view), session.vocabulary.protocol);
   const english = withNamedViolation(claim, session);
-  const translated = whyTexts(language.tag).quotedRules[english] ?? language.translate(english, source);
+  const { quotedRules, claims } = whyTexts(language.tag);
+  const translated = quotedRules[english] ?? language.translate(english, source, claims);
   const text = wordStepsAndTimes(pageNamesWithCode(translated, language), claim, session, language);
   // An ID such as `n1` and a command such as `x=1` keep their small letter.
   return text.replace(/^[a-z](?!\d|\S*=)/, (first) => first.toUpperCase());

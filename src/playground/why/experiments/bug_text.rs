@@ -44,7 +44,7 @@ const ACTS: &[(&str, &str)] = &[
     ("late-read-ack", "confirmed a read with a reply that belonged to an earlier one"),
     ("late-refusal", "counted a refusal from {other} toward a read"),
     ("long-lease", "asked for a lease of a whole election timeout"),
-    ("no-session", "appended a retry as the new entry {slot}"),
+    ("no-session", "appended a retry as entry {slot}, with no session to keep it from running again"),
     ("filter-misses-retry", "appended a retry as entry {slot}, before the first copy was applied"),
     ("one-step-change", "changed several voters in one step"),
     ("early-change", "changed the members before committing an entry of {its} own term"),

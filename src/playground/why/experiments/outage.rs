@@ -13,7 +13,7 @@ use crate::playground::why::run::MAX_REPLAYS;
 use crate::playground::why::step_record::StepIndex;
 use crate::playground::why::subject::Situation;
 use crate::protocol::view::Quorum;
-use crate::types::{NodeId, Span, Time};
+use crate::types::{NodeId, NodeSet, Span, Time};
 
 /// A time in which nobody has interfered with the run.
 struct Stretch {
@@ -116,9 +116,12 @@ impl Inquiry<'_> {
     fn reaches_majority(&self, cluster: &dyn ExperimentCluster, node: NodeId) -> bool {
         let run = self.designer.run;
         let mut quorums = cluster.quorums(node);
-        // Viewstamped Replication, for example, has epochs but reports no voters, because every node is one.
-        if quorums.is_empty() && run.has_epochs() && !run.words.has_elections() {
-            quorums.push(Quorum::majority_of(cluster.nodes().collect()));
+        // The simple protocols report no voters, because every node is one. With epochs, as in Viewstamped Replication,
+        // they need a majority, and with a fixed leader, as in two-phase commit, they need all.
+        if quorums.is_empty() && !run.words.has_elections() && run.has_leaders() {
+            let voters: NodeSet = cluster.nodes().collect();
+            let all = Quorum { voters, needed: voters.len() };
+            quorums.push(if run.has_epochs() { Quorum::majority_of(voters) } else { all });
         }
         let partners = cluster.partners(node);
         partners.contains(node) && !quorums.is_empty() && quorums.iter().all(|quorum| quorum.is_met_by(partners))

@@ -35,7 +35,8 @@ pub(super) fn describe_success(trial: &TrialRun, is_replay: bool, run: &Run<'_>)
         }
         (&Success::Leads { node, elected: None }, _) => {
             let after = rounded(trial.moment().at.since(now));
-            reason!("keeps-lead"(node, after), "{node} would still lead {after} later")
+            let leads = if run.has_epochs() { "lead" } else { "be in charge" };
+            reason!("keeps-lead"(node, after), "{node} would still {} {after} later", leads)
         }
         (&Success::CaughtUp { slot, at }, Goal::CatchesUp { node, .. }) if is_replay => {
             reason!("catches-up-at"(node, slot, at), "{node} would have kept up from {} on", rounded_time(at))

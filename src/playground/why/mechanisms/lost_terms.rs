@@ -36,9 +36,11 @@ impl Campaign {
 
     /// Whether the candidate reached no majority, both at the start and at the end. A repair can come in between.
     fn lacked_majority(&self, run: &Run<'_>) -> bool {
-        let lacked_it_at =
-            |step| faults_view_at(run, step).is_some_and(|view| reach::find_minority(&view, self.start.node).is_some());
-        lacked_it_at(self.start.step) && lacked_it_at(self.end)
+        self.lacked_majority_at(run, self.start.step) && self.lacked_majority_at(run, self.end)
+    }
+
+    fn lacked_majority_at(&self, run: &Run<'_>, step: StepIndex) -> bool {
+        faults_view_at(run, step).is_some_and(|view| reach::find_minority(&view, self.start.node).is_some())
     }
 
     /// Whether so many voters have refused it for its log that it would have lost even with all other votes.
@@ -221,7 +223,9 @@ fn continues_series(earlier: &LostTerms, next: &LostTerms) -> bool {
 /// Decides why none of the campaigns of a term has won it. The result is a series of this one term.
 fn classify_lost_term(run: &Run<'_>, term: u64, mut campaigns: Vec<&Campaign>) -> LostTerms {
     let step = campaigns.iter().map(|campaign| campaign.start.step).max().unwrap_or(0);
+    // Candidates that could not have won alone are not each other's obstacle.
     let is_split = campaigns.len() > 1
+        && campaigns.iter().any(|campaign| !campaign.lacked_majority_at(run, campaign.start.step))
         && campaigns.iter().any(|campaign| campaign.has_rival)
         && !campaigns.iter().any(|campaign| had_enough_votes(run, campaign));
     // With rivals, refusals are to blame only if a candidate would have lost even without those rivals.

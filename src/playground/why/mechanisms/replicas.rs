@@ -142,9 +142,10 @@ pub(crate) struct SlowCommit {
 }
 
 impl SlowCommit {
-    /// `None` unless the commit of this proposal was slow, and a follower's reply decided it.
+    /// `None` unless its leader was slow to commit this proposal, and a follower's reply decided that.
     pub(crate) fn of(run: &Run<'_>, proposal: Proposal, slot: u64) -> Option<SlowCommit> {
-        let step = run.record.commit_step(slot)?;
+        // After a violation, a second leader of the same term can have committed an equal entry.
+        let step = run.record.commit_of(slot).filter(|commit| commit.node == proposal.leader)?.step;
         let follower = run.step(step).sender()?;
         let took = run.record.time_between(proposal.step, step);
         timing::is_slow(took).then_some(SlowCommit { proposal, slot, follower, step })

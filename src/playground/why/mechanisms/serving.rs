@@ -5,7 +5,8 @@ use crate::kv::{Command, Read};
 use crate::playground::timeline::{EventData, SkipReason};
 use crate::playground::why::{Account, Finding, LoggedRequest, Run, StepIndex, StepRecord, kind};
 use crate::protocol::Mechanism;
-use crate::types::ClientId;
+use crate::protocol::view::AppliedRequest;
+use crate::types::{ClientId, NodeId};
 
 /// How a node last answered this get, if it did so from its store and without an entry in the log.
 pub(crate) fn read_mechanism(run: &Run<'_>, read: &LoggedRequest) -> Option<Mechanism> {
@@ -90,7 +91,7 @@ pub(crate) struct SkippedRetry {
 pub(crate) fn skipped_retries(run: &Run<'_>) -> impl Iterator<Item = SkippedRetry> {
     run.record.steps.iter().enumerate().flat_map(move |(index, step)| {
         let skipped = step.applied.iter().filter(|(_, applied)| applied.in_log && applied.outcome.is_none());
-        skipped.filter_map(move |(_, applied)| {
+        skipped.filter_map(move |(node, applied)| {
             // A node can skip several entries in one step, for different reasons.
             let as_duplicate = EventData::EntrySkipped { index: applied.slot, why: SkipReason::Duplicate };
             if !step.events.iter().any(|event| event.data == as_duplicate) {
@@ -98,6 +99,14 @@ pub(crate) fn skipped_retries(run: &Run<'_>) -> impl Iterator<Item = SkippedRetr
             }
             let origin = applied.request.origin;
             let first = run.record.first_execution(origin)?.applied.slot;
+            // After a violation, the node can have the first copy in another slot than other nodes do.
+            let mut own = run.record.steps[..=index].iter().flat_map(|step| &step.applied).filter(|(id, _)| id == node);
+            let has_applied_it = |(_, it): &(NodeId, AppliedRequest)| {
+                it.slot == first && it.request.origin == origin && it.outcome.is_some()
+            };
+            if run.view.violation.is_some() && !own.any(has_applied_it) {
+                return None;
+            }
             Some(SkippedRetry { origin, first, slot: applied.slot, step: index })
         })
     })

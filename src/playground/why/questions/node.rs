@@ -86,6 +86,7 @@ fn note_role(run: &Run<'_>, facts: &mut Facts, card: &NodeCard) {
         return faults::note_stopped(run, facts, NodeSet::only(node));
     }
     facts.add(Finding::Role(node));
+    faults::note_stopped(run, facts, NodeSet::only(node));
     facts.add_all(other_protocols::find_blocked_nodes(run, NodeSet::only(node)));
     facts.add_all(other_protocols::find_missing_writes(run, node));
     facts.add(find_followed_leader(card));

@@ -8,7 +8,7 @@ use crate::playground::why::{
     Account, Diagnosis, ElectionTrigger, Facts, Finding, Quote, Run, Situation, StepIndex, StepRecord, VoteRefusal,
     kind,
 };
-use crate::protocol::{Mechanism, Value};
+use crate::protocol::{Mechanism, Point, Value};
 use crate::types::NodeId;
 
 /// Quotes the refusals in the last step in which a node refused anything, each with its rule. For a refused vote, a
@@ -51,7 +51,10 @@ pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
         missed_entries::explain_first_missed_commit(run, &mut account, node, index);
         let takeover = run.record.last_win_before(index).filter(|win| win.is_takeover());
         account.add(takeover.and_then(|win| election::describe_win(run, win)));
-        cite::add_rule(run, &mut account, Mechanism::LogRepair);
+        // A leader never goes back behind what a follower has once acknowledged.
+        if !facts.has_statement(Point::StaleMatchIndex) {
+            cite::add_rule(run, &mut account, Mechanism::LogRepair);
+        }
     }
     Diagnosis { facts, account }
 }

@@ -18,7 +18,8 @@ pub(crate) fn account_for_lag(run: &Run<'_>, facts: &Facts, card: &NodeCard, slo
     let known = if card.up { card.node.committed } else { stored };
     let keeps_data = card.accepts_clients || card.node.store.is_some();
     let is_leader = run.latest_leader().is_some_and(|leader| leader.id == node);
-    if !keeps_data || known >= slot || is_leader {
+    // Multi-Paxos can choose a slot beyond the commit index of the cluster.
+    if !keeps_data || known >= slot.min(run.view.committed) || is_leader {
         return None;
     }
 

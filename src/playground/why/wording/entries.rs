@@ -58,9 +58,10 @@ pub(super) fn not_committed(run: &Run<'_>, node: NodeId, entry: &Slot, safe: Opt
         Some(false) => ", and it is not safe",
         None => "",
     };
-    // With a bug, a node can append entries in a term that it has not won.
-    let was_appended = run.record.proposal_of(entry).is_some() || run.record.steps.iter().any(|step| step.proposes_entry(entry));
-    let given = run.elects_by_votes() && run.record.is_complete && !was_appended;
+    // With a bug, a node can append entries in a term that it has not won, so a missing proposal is not enough.
+    let was_there_at_start = || run.end() == 0 || run.view_before(0).is_none_or(|start| start.last_slot >= entry.index);
+    let lacks_proposal = run.record.is_complete && run.record.proposal_of(entry).is_none();
+    let given = run.elects_by_votes() && lacks_proposal && was_there_at_start();
     let state = if run.source.decides_slots_separately() {
         // Acceptors can have chosen a command without any process knowing it.
         "known to be chosen"

@@ -164,6 +164,10 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
         ),
         NoLeader { since: None } => claim!("no-leader"(), "No node leads."),
         NoLeader { since: Some(since) } => claim!("no-leader"(since), "No node has led since {}.", rounded_time(since)),
+        // A single server has the name of its role.
+        LeaderPaused(node) if run.node(node).name == leader_role(run) => {
+            claim!("leader-paused"(node), "{node} is paused, so it sends and answers nothing.")
+        }
         LeaderPaused(node) => claim!(
             "leader-paused"(node),
             "{node} is still the {}, but it is paused, so it {}.",

@@ -39,7 +39,7 @@ const ACTS: &str = "
     local_read: n1 answered a read without asking a majority
     match_is_leader_last: n1 assumed that n2 had entry 2, which it had not acknowledged
     never_truncate: n1 kept its own entry 1, where n2's log differed
-    no_sessions: n1 appended a retry as the new entry 3
+    no_sessions: n1 appended a retry as entry 3, with no session to keep it from running again
     one_step_swap: n1 changed several voters in one step
     pre_vote_answers_dropped: n3 repeatedly ignored n2's pre-vote request
     priority_never_decays: n2 repeatedly refused n4 over its priority, when it was time to yield
@@ -99,7 +99,7 @@ fn an_answer_says_which_node_forgot_its_vote_when_several_restarted_at_once() {
 #[test]
 fn each_kind_of_breach_has_its_words() {
     let english = include_str!("../../../../src/playground/why/experiments/bug_text.rs");
-    let german = include_str!("../../../../www/core/texts/de/bugs.js");
+    let german = include_str!("../../../../www/views/why/texts/de/bugs.js");
     for (file, source) in read_files("src/raft", ".rs").into_iter().chain(read_files("src/protocols", ".rs")) {
         for act in source.split("\"bug-").skip(1).filter_map(|rest| rest.split_once('"')).map(|(act, _)| act) {
             assert!(english.contains(&format!("\"{act}\"")) && german.contains(&format!("'{act}':")), "{file}: {act}");

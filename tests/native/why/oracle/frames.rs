@@ -34,6 +34,11 @@ pub(super) fn field<'m>(message: &'m Message, name: &str) -> &'m str {
     message.message.facts.iter().find(|fact| fact.name == name).map_or("", |fact| &fact.value)
 }
 
+/// The command that a client sends in an event. Its `request` can also say how a get is to be read.
+pub(super) fn sent_command(event: &LoggedEvent) -> String {
+    text_of(event, "request").split(" by ").next().unwrap_or_default().to_string()
+}
+
 /// Zero if the event has no such number.
 pub(super) fn number_of(event: &LoggedEvent, name: &str) -> u64 {
     text_of(event, name).parse().unwrap_or(0)

@@ -267,7 +267,7 @@ impl<'a> Judge<'a> {
                 let node: NodeId = value_of(discarded, "node")?;
                 let own = slot_of(&self.view.nodes[node.index()], slot);
                 committed.is_some()
-                    && self.has_committed_entry(node, slot) != Some(false)
+                    && (own.is_none() || self.has_committed_entry(node, slot) != Some(false))
                     && own.is_none_or(|own| Some(own.epoch.number) != value_of(discarded, "term"))
             }
             "committed" => {
@@ -472,7 +472,10 @@ impl<'a> Judge<'a> {
                     ("would-win", Some((wins, _, after))) => {
                         let term = after.nodes[node.index()].node.epoch.as_ref().map(|epoch| epoch.number);
                         let is_used = term.is_some_and(|term| self.terms_in_logs().contains(&term));
-                        wins && is_used == skips_term
+                        // After a wipe or a forced cluster, a term really can get a second leader.
+                        let is_forced = self.history.attempts.iter().any(|attempt| attempt.is_imposed);
+                        let may_reuse_term = is_forced || self.has_event(|event| event.kind == "disk-wiped");
+                        wins && (is_used == skips_term || may_reuse_term)
                             && self.get::<bool>("lossy") == self.has_lossy_links()
                             && self.get::<bool>("slow") == self.other_claim(&["timeout-too-short"]).is_some()
                     }

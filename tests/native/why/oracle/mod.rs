@@ -357,6 +357,12 @@ fn the_claims_about_rare_situations_are_true() {
     check_swarm_run::<Raft>(936, &mut results);
     // A leader commits, crashes and restarts from its snapshot at the same time.
     check_swarm_run::<Raft>(970, &mut results);
+    // The only voter commits a request that a former member has forwarded.
+    check_run::<Raft>(1065, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    // A forced cluster and the old one have leaders in the same term.
+    check_run::<Raft>(1087, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    // A leader restarts before it has known of any commit.
+    check_swarm_run::<Raft>(1151, &mut results);
     // The only remaining voter takes over at once.
     check_run::<Raft>(961, RAFT, RAFT_UNSAFE_STEPS, &mut results);
     // A wiped coordinator replaces committed entries with prepared ones, and aborts at the start of a long log.

@@ -3,7 +3,7 @@
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::types::{ClientId, NodeId, Span, Time};
 
-use super::frames::Frame;
+use super::frames::{Frame, sent_command};
 use super::history::text_of;
 use super::judge::Judge;
 
@@ -70,9 +70,7 @@ impl Judge<'_> {
         let client = Some(self.get::<ClientId>("client").into());
         let sendings = self.history.events.iter().map(|(_, event)| event).filter(|event| event.kind == "request-sent");
         let mut requests = sendings.filter(|event| event.line.who == client && text_of(event, "attempt") == "1");
-        let request = text_of(requests.nth(usize::try_from(self.number("seq") - 1).ok()?)?, "request");
-        // A get can also say how it is to be read.
-        Some(request.split(" by ").next()?.to_string())
+        requests.nth(usize::try_from(self.number("seq") - 1).ok()?).map(sent_command)
     }
 
     /// The event that has ended the request with the values `client` and `seq`.

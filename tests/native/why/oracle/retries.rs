@@ -2,7 +2,7 @@
 
 use raft_playground::types::{ClientId, NodeId};
 
-use super::frames::{Frame, field, number_of};
+use super::frames::{Frame, field, number_of, sent_command};
 use super::history::{Application, text_of};
 use super::judge::{Judge, value_of};
 
@@ -52,7 +52,7 @@ impl Judge<'_> {
         let command = self.text("command");
         let resends = |frame: &Frame| {
             let mut attempts = frame.events_of(client, "request-sent");
-            attempts.any(|event| text_of(event, "request") == command && number_of(event, "attempt") > 1)
+            attempts.any(|event| sent_command(event) == command && number_of(event, "attempt") > 1)
         };
         self.proposals(slot, &command)
             .any(|proposal| self.history.frames_between(0, proposal.steps).iter().any(|frame| resends(frame)))

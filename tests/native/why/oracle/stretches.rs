@@ -138,8 +138,11 @@ impl Judge<'_> {
                     })
             }
             "outcome-unknown" => self.own_answer()?.kind == "request-failed",
-            "throttled" => last_answer()
-                .is_some_and(|event| event.kind == "request-throttled" && text_of(event, "node") == self.text("node")),
+            "throttled" => {
+                // A second copy of the request can have got another response since.
+                let last = self.events_of("client", &["request-sent", "request-throttled"]).next_back();
+                last.is_some_and(|it| it.kind == "request-throttled" && text_of(it, "node") == self.text("node"))
+            }
             "turned-away" => {
                 last_answer().is_some_and(|event| ["request-redirected", "request-rejected"].contains(&event.kind))
             }

@@ -140,9 +140,10 @@ impl Judge<'_> {
         let candidate = start.node;
         let later = self.history.frames_between(start.steps, u64::MAX).iter();
         let is_campaigning = |frame: &&Rc<Frame>| {
-            let has_given_up = frame.events.iter().any(|event| {
-                event.line.who == Some(candidate.into()) && GIVING_UP.contains(&event.kind)
-            });
+            let has_given_up = frame
+                .events
+                .iter()
+                .any(|event| event.line.who == Some(candidate.into()) && GIVING_UP.contains(&event.kind));
             frame.after(candidate).epoch == term_of(start) && !has_given_up
         };
         let arrivals = later.take_while(is_campaigning).flat_map(|frame| &frame.transition.delivered);
@@ -163,12 +164,19 @@ impl Judge<'_> {
         let refusals = self.history.frames.iter().filter_map(|frame| refused_vote(frame));
         let refusals: Vec<_> = refusals.filter(|it| terms.contains(&it.term) && nodes.contains(it.candidate)).collect();
 
+        // After a wipe, a node can campaign for a term again, and the claim is about one of these campaigns.
+        let each_campaign = |matches: &dyn Fn(&Start) -> bool| {
+            let starts = || self.starts_in(terms.clone()).filter(|start| nodes.contains(start.node));
+            starts()
+                .all(|start| starts().any(|it| (it.node, term_of(it)) == (start.node, term_of(start)) && matches(it)))
+        };
+
         let is_reason = match &self.text("how")[..] {
-            "no-majority" => self.starts_in(terms).filter(|start| nodes.contains(start.node)).all(|start| {
+            "no-majority" => each_campaign(&|start| {
                 let is_too_few = |nodes: NodeSet| !suffices_for(&start.view, start.node, nodes);
                 is_too_few(reached_by(&start.view, start.node)) && is_too_few(self.repliers_to(start, |_| true))
             }),
-            "split" => terms.into_iter().all(|epoch| {
+            "split" => terms.clone().all(|epoch| {
                 candidates(epoch).len() > 1 && refusals.iter().any(|it| it.term == epoch && it.why == "already-voted")
             }),
             "old-log" => {
@@ -179,12 +187,11 @@ impl Judge<'_> {
                 let refusers = self.nodes("refusers");
                 let have_all_refused =
                     |epoch| refusers.iter().all(|voter| nodes.iter().all(|it| has_refused(voter, it, epoch)));
-                !refusers.is_empty() && terms.into_iter().all(have_all_refused)
+                !refusers.is_empty() && terms.clone().all(have_all_refused)
             }
-            "unanswered" => self
-                .starts_in(terms)
-                .filter(|start| nodes.contains(start.node))
-                .all(|start| !suffices_for(&start.view, start.node, self.repliers_to(start, is_granted))),
+            "unanswered" => {
+                each_campaign(&|start| !suffices_for(&start.view, start.node, self.repliers_to(start, is_granted)))
+            }
             _ => false,
         };
         let is_open = self.view.nodes.iter().all(|card| term(card) <= self.number("last"));

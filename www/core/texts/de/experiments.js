@@ -1,7 +1,6 @@
 // What "Why?" says about its experiments, in German. The results, which `{why}` stands for, are in kinds.js.
 
 import { capitalize } from '../../model/format.js';
-import { bugClaims } from './bugs.js';
 import { rounded } from './times.js';
 
 /** @import { Kinds, Values } from '../phrases.js' */
@@ -204,7 +203,6 @@ function noCause({ tried, since }) {
 
 /** @type {Kinds} */
 export const experimentClaims = {
-  ...bugClaims,
   'cause-undone': undoneCause,
   'cause-replayed': (values) => (namesCauses(values) ? nameCauses(values) : reportExperiment(values, true)),
   'option-helps': helpfulOption,

@@ -179,7 +179,8 @@ export const kinds = {
   'read-round-started': '{who} fragt die anderen Server, ob er noch Leader ist, um einen Wert zu lesen.',
   'read-delayed': '{who} beantwortet `{command}` erst, wenn ein Eintrag seiner Amtszeit bestätigt ist.',
   'read-index-requested': '{who} fragt {leader} nach dem Leseindex für `{command}`.',
-  'read-answered': ({ how }) => `{who}: {result} bei Eintrag {index}. ${WORDS[`${how}`]}`,
+  'read-answered': ({ how, unconfirmed }) =>
+    `{who}: {result} bei Eintrag {index}. ${unconfirmed ? 'Wegen eines Fehlers hat er nicht geprüft, ob er noch Leader ist.' : WORDS[`${how}`]}`,
   'lease-expired': '{who} verliert seine Lease, denn er hat nicht rechtzeitig von einer Mehrheit gehört.',
 
   // Entries, members and snapshots.

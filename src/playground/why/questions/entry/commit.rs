@@ -11,7 +11,7 @@ use crate::playground::why::subjects::overwrite;
 use crate::playground::why::{Account, Finding, Quote, Run, Situation, StepIndex, Tenure};
 use crate::protocol::Mechanism;
 use crate::protocol::view::Slot;
-use crate::types::NodeSet;
+use crate::types::{NodeId, NodeSet};
 
 /// The account of how a slot was committed, and of what has become of it since. It ends with `safety`, which says
 /// whether the entry can be overwritten. The slot `is_forgotten` if no running node knows that it is committed. `None`
@@ -82,7 +82,8 @@ fn counted_replicas(run: &Run<'_>, leader: &NodeCard, slot: u64, step: StepIndex
     let before = run.view_before(step)?;
     let peers = before.nodes.get(leader.id.index())?.node.peers.iter().chain(&leader.node.peers);
     let acknowledged = peers.filter(|peer| peer.matched >= slot).map(|peer| peer.node);
-    let last_reply = run.step(step).sender().filter(|sender| leader.peer(*sender).is_none());
+    let is_forgotten = |id: &NodeId| before.card(leader.id).peer(*id).is_some() && leader.peer(*id).is_none();
+    let last_reply = run.step(step).sender().filter(is_forgotten);
     let own = leader.node.durable.is_none_or(|durable| durable >= slot).then_some(leader.id);
     Some(acknowledged.chain(last_reply).chain(own).collect())
 }
@@ -130,8 +131,9 @@ fn explain_other_followers(run: &Run<'_>, account: &mut Account, commit: Commit,
 fn find_repeated_commit(run: &Run<'_>, Commit { step, leader, .. }: Commit, after: &DetailedView) -> Option<Finding> {
     let have_all_forgotten = after.nodes.iter().all(|card| card.id == leader || card.node.committed == 0);
     let last = run.view_before(step)?.committed;
-    let has_restarted = run.record.last_restart(leader)? <= step;
-    (have_all_forgotten && last > 0 && has_restarted).then_some(Finding::CommittedAgain { leader, last })
+    let mut earlier_changes = run.record.commits.iter().filter(|change| change.step < step);
+    let has_lost_index = earlier_changes.any(|change| change.node == leader && change.to < change.from);
+    (have_all_forgotten && last > 0 && has_lost_index).then_some(Finding::CommittedAgain { leader, last })
 }
 
 /// If a request was appended twice and one of its entries is in this slot, explains that the second was skipped. If

@@ -1,6 +1,8 @@
 //! Explains what was wrong with a node that a request waits for, or has waited for. This reuses what the answer about
 //! that node says.
 
+use std::ops::Range;
+
 use crate::kv::Read;
 use crate::playground::why::mechanisms::{cite, missed_entries, reach};
 use crate::playground::why::questions::node;
@@ -63,6 +65,18 @@ pub(super) fn explain_silent_node(
     }
     let holding = kind!(ReadRoundStarted | ReadDelayed | ReadIndexRequested | RequestHeld);
     cite::quote_last_event(run, account, holding, arrival..arrival + 1);
+    if run.step(arrival).has_at(node, kind!(ReadIndexRequested)) {
+        explain_snapshot_so_far(run, account, node, arrival..timed_out);
+    }
     account.add(reach::find_past_minority(run, node, arrival..timed_out).map(Finding::ReachesMinority));
     Some(())
+}
+
+/// Explains that a follower has installed a snapshot in these steps, or else how much of one it had received.
+fn explain_snapshot_so_far(run: &Run<'_>, account: &mut Account, node: NodeId, during: Range<StepIndex>) -> Option<()> {
+    if missed_entries::explain_snapshot(run, account, node, during.clone()).is_some() {
+        return Some(());
+    }
+    let part = run.record.steps_with(node, kind!(SnapshotPartReceived), during).pop()?;
+    cite::quote_last_event(run, account, kind!(SnapshotPartReceived), part..part + 1)
 }

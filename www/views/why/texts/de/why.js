@@ -1,5 +1,7 @@
 // The words of the panel "Why?", in German.
 
+import { bugClaims } from './bugs.js';
+
 /** @type {typeof import('../en/why.js').texts} */
 export const texts = {
   title: 'Warum?',
@@ -48,6 +50,7 @@ export const texts = {
   at: (time, steps) => `Bei ${time}, Ereignis ${steps}:`,
   trueAt: (time, steps) => `Galt bei ${time}, Ereignis ${steps}.`,
   goThere: 'Dorthin',
+  claims: bugClaims,
   quotedRules: {
     'An acceptor that has promised a ballot rejects all lower ballots.':
       'Ein Acceptor, der für einen Ballot seine Zusage gegeben hat, lehnt alle niedrigeren Ballots ab.',

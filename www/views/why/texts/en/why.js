@@ -51,6 +51,8 @@ export const texts = {
   goThere: 'Go there',
   /** A translation has the rules that answers quote, by their English text. @type {Record<string, string>} */
   quotedRules: {},
+  /** It also has the claims that no other view shows. @type {import('../../../../core/texts/phrases.js').Kinds} */
+  claims: {},
   details: 'Details',
 
   events: 'What led to this',

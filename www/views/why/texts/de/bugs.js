@@ -1,9 +1,9 @@
 // What "Why?" says about an injected bug, in German.
 
-import { capitalize } from '../../model/format.js';
-import { rounded } from './times.js';
+import { capitalize } from '../../../../core/model/format.js';
+import { rounded } from '../../../../core/texts/de/times.js';
 
-/** @import { Kinds, Values } from '../phrases.js' */
+/** @import { Kinds, Values } from '../../../../core/texts/phrases.js' */
 
 /** The sentences of the catalog, by the name of the bug. @type {Record<string, string>} */
 const BUGS = {
@@ -111,7 +111,8 @@ const ACTS = {
   'late-read-ack': 'für eine Leseanfrage die Antwort auf eine frühere gezählt',
   'late-refusal': 'für eine Leseanfrage eine Ablehnung von {other} gezählt',
   'long-lease': 'um eine Lease für einen ganzen Wahl-Timeout gebeten',
-  'no-session': 'eine Wiederholung als neuen Eintrag {slot} angehängt',
+  'no-session':
+    'eine Wiederholung als Eintrag {slot} angehängt, ohne dass eine Sitzung die zweite Ausführung verhindert',
   'filter-misses-retry': 'eine Wiederholung als Eintrag {slot} angehängt, bevor die erste Kopie ausgeführt war',
   'one-step-change': 'mehrere Stimmberechtigte in einem Schritt geändert',
   'early-change': 'die Mitglieder geändert, bevor ein Eintrag der eigenen Amtszeit bestätigt war',
