@@ -123,6 +123,6 @@ fn the_final_state_is_in_the_words_of_each_protocol() {
 fn a_leader_that_skips_its_check_does_not_claim_a_confirmation() {
     let events = events_of("num_nodes = 3; bug = \"local_read\"", "timeout n1; at 200ms get c1 a to n1; at 300ms");
     let read = events.iter().find(|event| event.kind == "read-answered").unwrap();
-    assert_contains(&read.line.event.text, "it has not checked that it still leads");
+    assert_contains(&read.line.event.text, &["it has not checked that it still leads"]);
     assert_eq!(json!(read.values)["how"], "index");
 }

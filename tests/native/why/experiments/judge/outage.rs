@@ -63,7 +63,7 @@ fn check_whole_outage(baseline: &Baseline, answer: &Explained, named: &[&Claim])
 
     // In Multi-Paxos, only the acceptors count.
     let voters = baseline.restart(Pace::Never).run.view(None).nodes.into_iter();
-    let voters = voters.filter(|card| ["follower", "acceptor", "backup", "primary"].contains(&&card.node.role[..]));
+    let voters = voters.filter(|card| ["follower", "acceptor", "backup", "primary"].contains(&card.node.role));
     for node in voters.map(|card| card.id).filter(|node| outage.iter().all(|look| look.stopped.contains(*node))) {
         let is_named = named.iter().any(|fault| fault.text_of("step").ends_with(&format!(" {node}")));
         Check::WholeOutage.require(is_named, format!("{node} was missing until {}", last.at))?;
