@@ -181,8 +181,10 @@ impl TriedElection {
             self.supporters = tally.granted.and(tally.voters);
             self.silent = tally.voters.minus(tally.granted).minus(tally.refused);
         } else if self.wins && trial.words().has_elections() {
-            // After the deciding vote, which can be its own, the candidate has no tally.
-            self.supporters.insert(sender.unwrap_or(candidate));
+            // After the deciding vote, which can be its own, the candidate has no tally. It has been its own if the
+            // sender is no voter, such as a leader that has removed itself and hands over.
+            let is_voter = |id: &NodeId| state.quorums.is_empty() || state.quorums.iter().any(|it| it.contains(*id));
+            self.supporters.insert(sender.filter(is_voter).unwrap_or(candidate));
         }
     }
 

@@ -99,9 +99,11 @@ pub(crate) fn explain_lost_terms(
         return;
     }
     account.cite([last.step]);
+    // If other nodes have used up terms in between, this election did not follow from the tie.
+    let next_win = win.filter(|win| win.epoch == last.last + 1);
     if let Some(timing) = timing::find_timing_problems(run).statement(Point::TimeoutsTooSimilar) {
         account.add(timing);
-    } else if let Some(start) = win.and_then(|win| find_tie_breaker(run, win, during)) {
+    } else if let Some(start) = next_win.and_then(|win| find_tie_breaker(run, win, during)) {
         account.add_and_cite(start.step, Finding::TieBroken { node: start.node, term: start.epoch, at: start.at });
     } else {
         cite::add_rule(run, account, Mechanism::SplitVote);

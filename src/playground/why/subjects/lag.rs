@@ -155,7 +155,8 @@ pub(crate) fn account_for_late_copy(run: &Run<'_>, index: StepIndex) -> Option<A
     let record = run.record;
     let step = run.step(index);
     let node = step.late_copy_receiver?;
-    if !record.is_still_current(index) {
+    // With a bug, the last entries can match although the one before them does not.
+    if !record.is_still_current(index) || step.has(kind!(LogMismatch)) {
         return None;
     }
     let id = *step.arrived.first()?;

@@ -410,8 +410,9 @@ impl<'a> Judge<'a> {
                             && text_of(event, "term") == epoch_text(leader)
                             && (id == node || text_of(event, "candidate") == node.to_string())
                     };
+                    let has_voted = events.iter().any(is_own_vote) || self.has_event(is_own_vote);
                     voter.epoch == leader.node.epoch
-                        && (voter.vote == Some(node) || voter.role == "acceptor" || events.iter().any(is_own_vote))
+                        && (voter.vote == Some(node) || voter.role == "acceptor" || has_voted)
                 };
                 let is_chosen = || {
                     events.iter().any(|event| event.kind == "slot-chosen" && text_of(event, "slot") == slot.to_string())

@@ -365,6 +365,9 @@ fn the_claims_about_rare_situations_are_true() {
     check_swarm_run::<Raft>(1151, &mut results);
     // The only remaining voter takes over at once.
     check_run::<Raft>(961, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    check_swarm_run::<Raft>(1334, &mut results);
+    // Other nodes campaign between a split vote and the win.
+    check_run::<Raft>(1239, RAFT, RAFT_UNSAFE_STEPS, &mut results);
     // A wiped coordinator replaces committed entries with prepared ones, and aborts at the start of a long log.
     check_run::<Member<TwoPhaseCommit>>(904, TWO_PHASE_COMMIT, OTHER_UNSAFE_STEPS, &mut results);
     check_run::<Member<TwoPhaseCommit>>(928, TWO_PHASE_COMMIT, OTHER_UNSAFE_STEPS, &mut results);
