@@ -185,8 +185,10 @@ impl Record {
     /// The first step after a node last began to follow a leader, restarted or stopped leading, up to the step
     /// `before`. Any elections that it has started since then belong to one attempt to replace a leader.
     pub(super) fn first_step_since_following(&self, node: NodeId, before: StepIndex) -> StepIndex {
-        let becomes_follower =
-            |step: &StepRecord| step.has_at(node, kind!(LeaderRecognized | Restarted)) || step.ex_leader == Some(node);
+        let becomes_follower = |step: &StepRecord| {
+            step.has_at(node, kind!(LeaderRecognized | Restarted))
+                || [step.ex_leader, step.new_follower].contains(&Some(node))
+        };
         self.last_step_of(node.into(), before, becomes_follower).map_or(0, |index| index + 1)
     }
 

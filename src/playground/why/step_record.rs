@@ -67,6 +67,8 @@ pub(super) struct StepRecord {
     pub has_panic: bool,
     /// Whether any node led after the step.
     pub has_leader: bool,
+    /// The node that began to follow another one, in a protocol that reports no elections.
+    pub new_follower: Option<NodeId>,
     /// The node that stopped leading, for whatever reason.
     pub ex_leader: Option<NodeId>,
     /// See [`Protocol::is_late_copy`](crate::protocol::Protocol::is_late_copy).
@@ -326,7 +328,7 @@ impl StepRecord {
     }
 
     /// For a protocol that reports no attempts to lead: a node starts one if its timer takes it to a later epoch, and
-    /// wins if it becomes the leader other than by a restart.
+    /// wins if it becomes the leader other than by a restart. It gives up if it learns of another leader.
     pub(super) fn infer_lead_attempts(&mut self, id: NodeId, before: &NodeSummary, after: &NodeSummary) {
         let is_reported = self.lead_attempts.iter().any(|(node, _)| *node == id);
         if is_reported || !before.election.is_up {
@@ -338,6 +340,9 @@ impl StepRecord {
         }
         if after.leads && (has_later_epoch || !before.leads) {
             self.lead_attempts.push((id, LeadAttempt::Won));
+        }
+        if after.election.leader.is_some_and(|leader| leader != id) && after.election.leader != before.election.leader {
+            self.new_follower = Some(id);
         }
     }
 

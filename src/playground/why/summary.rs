@@ -23,7 +23,7 @@ pub(super) struct ElectionState {
     role: &'static str,
     pub epoch: u64,
     vote: Option<NodeId>,
-    leader: Option<NodeId>,
+    pub leader: Option<NodeId>,
     tally: Option<Tally>,
 }
 

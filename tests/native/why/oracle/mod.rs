@@ -374,6 +374,8 @@ fn the_claims_about_rare_situations_are_true() {
     // The commit index of a wiped primary is ahead of its log.
     check_run::<Member<Viewstamped>>(916, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
     check_run::<Member<Viewstamped>>(946, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
+    // A backup enters views between its view changes.
+    check_run::<Member<Viewstamped>>(1210, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
     // A primary's message is delayed beyond its crash and restart.
     check_swarm_run::<Member<Viewstamped>>(917, &mut results);
     // A leader ignores later terms, a follower repeats its pre-vote, and a leader counts replicas that do not exist.

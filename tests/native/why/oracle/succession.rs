@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{LostMessage, Message, NodeCard, View};
 use raft_playground::sim::LossReason;
 use raft_playground::types::{NodeId, Span, Time};
@@ -44,7 +45,14 @@ impl Judge<'_> {
             }
             "challenger" => {
                 let attempts = self.attempts_since();
+                // Attempts are not in vain if the node has entered a view that one of them has begun.
+                let enters_view = |event: &LoggedEvent| {
+                    text_of(event, "why") == "view-entered"
+                        && event.line.who == Some(self.get("node"))
+                        && event.line.at > self.get("since")
+                };
                 self.card("leader").is_leader()
+                    && !self.has_event(enters_view)
                     && attempts.iter().all(|attempt| !attempt.is_won)
                     && self.is_series(attempts.iter().map(|attempt| attempt.at))
             }
