@@ -114,8 +114,8 @@ pub(crate) fn committed_entry(view: &View, slot: u64) -> Option<(&NodeCard, &Slo
     view.nodes.iter().find_map(|card| Some((card, card.slot(slot).filter(|entry| entry.committed)?)))
 }
 
-/// The uncommitted entry that a node has in a slot, if a different one is committed there. An entry that the node counts
-/// as committed and has applied is left out, which is possible after a violation.
+/// The uncommitted entry that a node has in a slot, if a different one is committed there. An entry that the node
+/// counts as committed and has applied is left out, which is possible after a violation.
 pub(crate) fn superseded_entry(view: &View, node: NodeId, slot: u64) -> Option<&Slot> {
     let card = view.card(node);
     let entry =

@@ -71,13 +71,13 @@ pub(crate) fn explain_overwrite(
     let was_on_majority = matches!(holders, Finding::HeldByMajority { .. });
     // If no node has discarded the entry, a crash or a snapshot can have taken it.
     let is_gone = holders_of(&view, entry).is_empty();
-    // Only a run that breaks the protocol's assumptions loses a committed entry. It had its majority then.
     let commit = run.record.commit_step(entry.index).filter(|_| entry.committed);
-    if let Some(commit) = commit {
+    if was_on_majority {
+        account.add(holders);
+    } else if let Some(commit) = commit {
+        // The entry had its majority when it was committed, so what matters is who has lost it since.
         cite::quote_last_event(run, account, kind!(EntriesCommitted), commit..commit + 1);
         account.add_all(replicas::find_lost_replicas(run, entry.index, win.step));
-    } else if was_on_majority {
-        account.add(holders);
     } else if !is_gone {
         replicas::explain_failed_replication(run, account, entry, removal.unwrap_or(run.end()));
         account.add(holders);
