@@ -354,6 +354,8 @@ pub(crate) struct Commit {
     pub step: StepIndex,
     pub leader: NodeId,
     pub last: u64,
+    /// Whether the entry `last` is from the leader's own term, as it must be unless that rule is off.
+    pub is_own_term: bool,
     /// The nodes whose replicas it has counted.
     pub replicas: NodeSet,
 }

@@ -9,7 +9,7 @@ use crate::raft::{AppendEntries, AppendResult, Config, InstallSnapshot, Message,
 use crate::types::{LogIndex, NodeId, Term};
 
 impl Raft {
-    /// Says that a leader with the bug `local_read` has neither a lease nor a confirmation, although its note claims so.
+    /// Says that a leader with the bug `local_read` has no lease or confirmation, although its note claims one.
     pub(in crate::raft) fn remark_on_unconfirmed_read(&self, request: &Request, how: Read) -> Option<Remark> {
         let result = schedule_text(&request.command, &self.state_machine.store.get(request.command.key()?));
         Some(Remark::Rewording(sentence!(

@@ -10,7 +10,7 @@ use super::{cite, missed_entries, progress, reach, timeouts, timing};
 use crate::playground::timeline::RefusalReason;
 use crate::playground::view::DetailedView;
 use crate::playground::why::finding::{LostTerms, TermFailure};
-use crate::playground::why::{Account, ElectionEvent, Finding, Run, StepIndex, kind};
+use crate::playground::why::{Account, ElectionEvent, Finding, MAX_REPLAYS, Run, StepIndex, kind};
 use crate::protocol::{Mechanism, Point};
 use crate::types::{NodeId, NodeSet};
 
@@ -34,9 +34,11 @@ impl Campaign {
         !self.newer_logs.is_empty()
     }
 
-    /// Whether the candidate reached no majority, both at the start and at the end. A repair can come in between.
+    /// Whether the candidate reached no majority from its start to its end.
     fn lacked_majority(&self, run: &Run<'_>) -> bool {
-        self.lacked_majority_at(run, self.start.step) && self.lacked_majority_at(run, self.end)
+        let repairs = (self.start.step..self.end).filter(|index| run.step(*index).may_reconnect_nodes());
+        let mut moments = [self.start.step, self.end].into_iter().chain(repairs.take(MAX_REPLAYS));
+        moments.all(|step| self.lacked_majority_at(run, step))
     }
 
     fn lacked_majority_at(&self, run: &Run<'_>, step: StepIndex) -> bool {

@@ -122,8 +122,9 @@ pub(crate) fn superseded_entry(view: &View, node: NodeId, slot: u64) -> Option<&
         card.slot(slot).filter(|entry| !entry.committed && card.node.applied.min(card.node.committed) < slot)?;
     let is_superseded = match committed_entry(view, slot) {
         Some((_, committed)) => committed.digest != entry.digest,
-        // No log shows the committed entry, if there is one. This one would be marked if it were the same.
-        None => slot <= view.committed,
+        // No log shows the committed entry, if there is one. This one would be marked if it were the same. But a
+        // commit index that a wipe has left ahead of its log does not show that there is one.
+        None => slot <= view.committed && view.nodes.iter().all(|other| other.node.committed <= other.node.last_slot),
     };
     is_superseded.then_some(entry)
 }

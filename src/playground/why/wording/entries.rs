@@ -34,16 +34,16 @@ pub(super) fn behind(run: &Run<'_>, node: NodeId, known: u64, stored: u64) -> Se
 /// Says when a leader committed a slot, and whose replicas it counted. The entry is `inherited` if it is from the term
 /// of an earlier leader.
 pub(super) fn committed_by(run: &Run<'_>, commit: Commit, slot: u64, inherited: bool) -> Sentence {
-    let Commit { step, leader, last, replicas } = commit;
+    let Commit { step, leader, last, is_own_term: own_term, replicas } = commit;
     let at = run.step(step).at;
     let holders = names(run, replicas);
-    let how = match (inherited, last == slot) {
+    let how = match (inherited && own_term, last == slot) {
         (_, true) => format!("once {holders} had it on disk"),
         (true, false) => format!("together with entry {last} of its own term, which {holders} had on disk"),
         (false, false) => format!("together with entry {last}, which {holders} had on disk"),
     };
     claim!(
-        "committed-by"(leader, slot, last, nodes = replicas, inherited, at),
+        "committed-by"(leader, slot, last, nodes = replicas, inherited, own_term, at),
         "{leader} committed it at {}, {}{}.",
         rounded_time(at),
         how,

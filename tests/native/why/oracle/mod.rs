@@ -374,6 +374,12 @@ fn the_claims_about_rare_situations_are_true() {
     // The commit index of a wiped primary is ahead of its log.
     check_run::<Member<Viewstamped>>(916, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
     check_run::<Member<Viewstamped>>(946, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
+    check_run::<Member<Viewstamped>>(1057, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
+    // A primary restarts just before a backup times out.
+    check_run::<Member<Viewstamped>>(1040, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
+    // A leader commits by counting the replicas of an old entry, and a candidate has its majority only for a while.
+    check_run::<Raft>(1075, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    check_run::<Raft>(1167, &["bug=local_read reads=index"], &[&[]], &mut results);
     // A backup enters views between its view changes.
     check_run::<Member<Viewstamped>>(1210, VIEWSTAMPED, OTHER_UNSAFE_STEPS, &mut results);
     // A primary's message is delayed beyond its crash and restart.

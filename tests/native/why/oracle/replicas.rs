@@ -222,9 +222,9 @@ impl Judge<'_> {
         let before = self.history.view_after(commit.steps - 1, Some(slot));
         let after = self.history.view_after(commit.steps, Some(slot));
         let is_inherited = entry_of(&after, leader, slot)?.epoch.number < epoch;
-        let is_last_own = !self.claim.text.contains("of its own term") || {
-            entry_of(&self.history.view_after(commit.steps, Some(last)), leader, last)?.epoch.number == epoch
-        };
+        // A leader can compact the entry as it commits it.
+        let last_view = self.history.view_after(commit.steps, Some(last));
+        let is_last_own = entry_of(&last_view, leader, last).is_none_or(|entry| entry.epoch.number == epoch);
 
         let is_acknowledgment = |reply: &Message| {
             field(reply, "term") == epoch.to_string()
@@ -246,7 +246,8 @@ impl Judge<'_> {
                 && self.stands_for_event(&commit)
                 && nodes.iter().all(had_it_on_disk)
                 && is_inherited == self.get::<bool>("inherited")
-                && is_last_own
+                && is_last_own == self.get::<bool>("own_term")
+                && (is_last_own || !self.claim.text.contains("of its own term"))
                 && (is_majority || !self.claim.text.contains("majority")),
         )
     }

@@ -64,7 +64,7 @@ impl Judge<'_> {
         self.proposals(slot, command).next().is_some() && applications.any(|it| it.runs(command))
     }
 
-    /// One store has seen the command in both slots. Two nodes that each apply it once, in different slots, do not count.
+    /// One store has seen the command in both slots. Two nodes that each apply it in one of them do not count.
     fn has_run_twice(&self) -> bool {
         let slot = self.number("slot");
         let again = self.number("again");

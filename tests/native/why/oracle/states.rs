@@ -115,7 +115,7 @@ impl Judge<'_> {
         let counted = if self.get("all_count") { holders } else { holders.and(self.nodes("voters")) };
         let is_compacted = self.view.nodes.iter().any(|card| card.node.first_slot > slot);
         let is_exact = counted == self.nodes("have") && !is_compacted;
-        // The claim counts only logs that are equal up to the entry. After a violation, equal entries do not imply that.
+        // The claim counts logs that are equal up to the entry. After a violation, equal entries do not imply that.
         let is_called_exact: bool = self.get("exact");
         (is_exact == is_called_exact || self.view.violation.is_some())
             && is_called_exact != self.claim.text.contains("heard")

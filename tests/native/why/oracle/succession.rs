@@ -189,8 +189,10 @@ impl Judge<'_> {
         let is_named = |frame: &Frame| endings.iter().any(|kind| frame.event(leader, kind).is_some());
         Some(match timeout {
             Some((_, timeout)) => {
-                let end = self.history.last_frame(|frame| frame.steps < timeout.steps && is_end(frame));
-                end.is_some_and(|end| is_named(&end)) && !timeout.before(leader).leads
+                // A primary that restarts leads again, so its tenure can have several ends.
+                let tenure =
+                    self.history.frames_between(self.history.start_of_lead(leader, timeout.steps)?, timeout.steps);
+                tenure.iter().find(|frame| is_end(frame)).is_some_and(|end| is_named(end))
             }
             None => self.history.any_frame(|frame| frame.steps <= before && is_end(frame) && is_named(frame)),
         })

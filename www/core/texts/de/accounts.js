@@ -219,11 +219,11 @@ function heldByMinority({ nodes, voters, at }) {
 }
 
 /** @param {Values} values */
-function committedBy({ slot, last, nodes, inherited, at }) {
+function committedBy({ slot, last, nodes, inherited, own_term: isOwnTerm = true, at }) {
   const start = `{leader} bestätigte ihn bei ${rounded(at)}`;
   const onDisk = `auf der Platte ${isOne(nodes) ? 'hatte' : 'hatten'}`;
   if (slot === last) return `${start}, als {nodes} ihn ${onDisk}.`;
-  return `${start} zusammen mit Eintrag {last}${inherited ? ' aus seiner eigenen Amtszeit' : ''}, den {nodes} ${onDisk}.`;
+  return `${start} zusammen mit Eintrag {last}${inherited && isOwnTerm ? ' aus seiner eigenen Amtszeit' : ''}, den {nodes} ${onDisk}.`;
 }
 
 /** @param {Values} values */

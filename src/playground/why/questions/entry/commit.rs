@@ -38,7 +38,9 @@ pub(super) fn account_for_commit(
     if !run.assumptions_hold() {
         replicas = replicas.and(replicas_on_disk(&view, entry, last)).nonempty()?;
     }
-    let commit = Commit { step, leader, last, replicas };
+    let is_own_term = run.assumptions_hold()
+        || run.view_of_slot_after(step, last)?.card(leader).slot(last)?.epoch.number == card.epoch_number();
+    let commit = Commit { step, leader, last, is_own_term, replicas };
     let proposal = record.proposal_of(entry);
 
     let mut account = Account::since_step(run, Some(step), Situation::Ordinary("committed"), Finding::Committed(slot));
