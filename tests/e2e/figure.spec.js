@@ -122,7 +122,7 @@ test('a figure shows the moment of an event, and speaks the language of its page
   await openDocument(page, '<raft-playground scenario="election" scene="2" lang="de"></raft-playground>');
   await expect(sentence(page)).toContainText('n1 wird als Erster Kandidat');
   await figure(page).getByRole('button', { name: 'Stimmen' }).click();
-  await expect(figure(page).getByRole('status')).toContainText('Jeder Server hat eine Stimme pro Amtszeit.');
+  await expect(figure(page).getByRole('status')).toContainText('In Raft hat jeder Server eine Stimme pro Amtszeit.');
   await figure(page).evaluate((element) => {
     element.setAttribute('lang', 'en');
     element.setAttribute('moment', '#1');
