@@ -91,9 +91,19 @@ mod tests {
     #[test]
     fn two_leaders_of_one_term_are_both_named() {
         let one = [leader(1, 2, &[], 0), follower(2, 2, &[], 0)];
-        let other = [None, leader(2, 2, &[], 0)];
-        let claims = claims("election-safety", &[(1, &one), (2, &other)]);
+        let both = [leader(1, 2, &[], 0), leader(2, 2, &[], 0)];
+        let claims = claims("election-safety", &[(1, &one), (2, &both)]);
         assert_eq!(claims, expected(&[("n2", 0, "leads term 2"), ("n1", 0, "leads term 2")]));
+    }
+
+    #[test]
+    fn a_first_leader_that_has_crashed_or_stepped_down_is_not_said_to_lead() {
+        let one = [leader(1, 2, &[], 0), follower(2, 2, &[], 0)];
+        for first_leader in [None, follower(1, 2, &[], 0), leader(1, 3, &[], 0)] {
+            let later = [first_leader, leader(2, 2, &[], 0)];
+            let claims = claims("election-safety", &[(1, &one), (2, &later)]);
+            assert_eq!(claims, expected(&[("n2", 0, "leads term 2"), ("n1", 0, "led term 2")]));
+        }
     }
 
     #[test]

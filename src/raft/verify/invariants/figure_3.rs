@@ -51,14 +51,17 @@ fn election_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
     let Some(node) = change.state().filter(|node| node.is_leader()) else { return Ok(()) };
     let id = node.id;
     let term = node.term;
-    if let Some(&other) = past.leader_of.get(&term)
-        && other != id
-    {
-        return Err(Contradiction::new(format_args!("{other} and {id} both lead term {term}"))
-            .has(id, NO_SLOT, format_args!("leads term {term}"))
-            .has(other, NO_SLOT, format_args!("leads term {term}")));
-    }
-    Ok(())
+    let Some(&other) = past.leader_of.get(&term).filter(|other| **other != id) else { return Ok(()) };
+
+    let other_still_leads =
+        change.nodes.iter().flatten().any(|peer| peer.id == other && peer.term == term && peer.is_leader());
+    let (contradiction, other_leads) = if other_still_leads {
+        (Contradiction::new(format_args!("{other} and {id} both lead term {term}")), "leads")
+    } else {
+        (Contradiction::new(format_args!("{id} leads term {term}, but {other} led it before")), "led")
+    };
+    let contradiction = contradiction.has(id, NO_SLOT, format_args!("leads term {term}"));
+    Err(contradiction.has(other, NO_SLOT, format_args!("{other_leads} term {term}")))
 }
 
 /// A node that led this term before the step still has the whole log that it had then.

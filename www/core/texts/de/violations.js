@@ -37,6 +37,7 @@ export const GUARANTEES = {
 const CONTRADICTIONS = {
   // Raft.
   '# and # both lead term #': '# und # führen beide Amtszeit #',
+  '# leads term #, but # led it before': '# führt Amtszeit #, aber # hat sie schon geführt',
   '# leads term #, but has changed or deleted some of its first # entries':
     '# führt Amtszeit #, hat aber einige seiner ersten # Einträge geändert oder gelöscht',
   '# and another server both have entry # of term #, but different entries before it':
