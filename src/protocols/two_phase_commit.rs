@@ -118,7 +118,7 @@ impl Node for TwoPhaseCommit {
             sentence: "Commit this write, or forget it.",
         },
     ];
-    const WHY_DROPPED: Option<&'static str> = Some("has aborted it, because not all servers promised in time");
+    const WHY_DROPPED: Option<&'static str> = Some("has aborted it, because not all servers voted in time");
 
     type Message = Message;
     type Disk = Disk;
@@ -256,7 +256,7 @@ impl Node for TwoPhaseCommit {
                 "Only the coordinator decides, and no other server takes its place."
             }
             Mechanism::Commit => {
-                "The coordinator commits a request only once every server has written its promise to disk."
+                "The coordinator commits a request only once every server has voted for it, with its vote on disk."
             }
             Mechanism::Replication => "A server learns the outcome of a request only from the coordinator.",
             _ => return None,
@@ -269,7 +269,7 @@ impl Node for TwoPhaseCommit {
         match topic {
             Topic::Unreached(nodes) => explain_blocking(state, nodes, &mut claims),
             Topic::Withdrawn { node: COORDINATOR, command, at, restarted } => {
-                let why = if restarted { "it had crashed before deciding" } else { "a promise was still missing" };
+                let why = if restarted { "it had crashed before deciding" } else { "a vote was still missing" };
                 let claim = claim!(
                     "aborted"(command = command.to_string(), at, restarted),
                     "At {at}, the coordinator aborted `{command}`, because {}.",
@@ -341,8 +341,8 @@ fn explain_blocking(state: &ClusterState<'_, Member<TwoPhaseCommit>>, unreached:
         let nodes: NodeSet = unreached.iter().filter(|other| promised_by(*other) == Some(entry)).collect();
         let claim = claim!(
             "blocked"(nodes, command = entry.request.command),
-            "{nodes} {} promised `{command}` and {} blocked: without the coordinator's decision, {} may neither commit \
-             nor abort it.",
+            "{nodes} {} voted for `{command}` and {} blocked: without the coordinator's decision, {} may neither \
+             commit nor abort it.",
             nodes.verb("has", "have"),
             nodes.verb("is", "are"),
             nodes.verb("it", "they")

@@ -9,7 +9,7 @@ use crate::raft::bugs::RaftBug;
 use crate::raft::config::PRIORITY_YIELDS;
 use crate::raft::fired::fired;
 use crate::raft::{Config, Message, Note, Out, Raft, RequestVote, VoteRefusal};
-use crate::types::{NodeId, NodeSet, Term};
+use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
 /// How many votes a node may refuse because of priority before it hears from a leader again. By then the preferred
 /// node has had time for an election of its own. If it has not won, the candidate may be the only node that can.
@@ -96,7 +96,7 @@ impl Raft {
         let theirs = (request.last_term, request.last_index);
         let ours = (self.log.last_term(), self.log.last_index());
         // A candidate whose log is behind may lack committed entries, and as leader it would overwrite them (§5.4.1).
-        if !self.is_candidate_up_to_date(config, request) {
+        if !self.is_candidate_up_to_date(config, request.last_term, request.last_index) {
             return Some(VoteRefusal::LogBehind { theirs, ours });
         }
 
@@ -115,17 +115,17 @@ impl Raft {
     }
 
     /// Whether the candidate's log is at least as up to date as this node's (§5.4.1).
-    fn is_candidate_up_to_date(&self, config: &Config, request: &RequestVote) -> bool {
+    pub(super) fn is_candidate_up_to_date(&self, config: &Config, last_term: Term, last_index: LogIndex) -> bool {
         if config.has_bug(RaftBug::SkipUpToDate) {
             return true;
         }
         if config.has_bug(RaftBug::LengthOnly) {
-            return request.last_index >= self.log.last_index();
+            return last_index >= self.log.last_index();
         }
         if config.has_bug(RaftBug::LastTermOnly) {
-            return request.last_term >= self.log.last_term();
+            return last_term >= self.log.last_term();
         }
-        self.log.allows_vote_for(request.last_term, request.last_index)
+        self.log.allows_vote_for(last_term, last_index)
     }
 
     /// Whether this node votes for a candidate of lower priority after all: because it has refused often enough, or

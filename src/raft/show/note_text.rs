@@ -192,7 +192,7 @@ impl DescribeNote for Note {
                 (Story, section, sentence!("read-answered"(result, index, how), "{result} at entry {index}: {}", why))
             }
             Note::LeaseExpired => {
-                let text = sentence!("lease-expired"(), "loses its lease: it has not heard from a majority in time");
+                let text = sentence!("lease-expired"(), "loses its lease: no majority has renewed it in time");
                 (Story, "dissertation §6.4.1", text)
             }
 

@@ -34,11 +34,20 @@ impl Campaign {
         !self.newer_logs.is_empty()
     }
 
-    /// Whether the candidate reached no majority from its start to its end.
+    /// Whether all the voters that the candidate reached from its start to its end were no majority. It can hear from
+    /// a majority without reaching one at any single moment.
     fn lacked_majority(&self, run: &Run<'_>) -> bool {
         let repairs = (self.start.step..self.end).filter(|index| run.step(*index).may_reconnect_nodes());
-        let mut moments = [self.start.step, self.end].into_iter().chain(repairs.take(MAX_REPLAYS));
-        moments.all(|step| self.lacked_majority_at(run, step))
+        let moments = [self.start.step, self.end].into_iter().chain(repairs.take(MAX_REPLAYS));
+        let mut reached = NodeSet::EMPTY;
+        for step in moments {
+            let Some(view) = faults_view_at(run, step) else { return false };
+            reached = reached.or(view.reachable_from(self.start.node));
+            if !self.lacked_majority_at(run, step) || view.unmet_quorum(self.start.node, reached).is_none() {
+                return false;
+            }
+        }
+        true
     }
 
     fn lacked_majority_at(&self, run: &Run<'_>, step: StepIndex) -> bool {

@@ -56,7 +56,8 @@ pub(super) fn leader_unheard(run: &Run<'_>, leader: NodeId, nodes: NodeSet, sile
             ("writing", format!("While {name} was writing to disk, its {beat}s to {others} were held up"))
         }
         Silence::CutOff(_) => ("cut-off", format!("{name}'s {beat}s did not reach {others}")),
-        Silence::Removed => ("removed", format!("{name} had removed {others}, and sent it no more {beat}s")),
+        // Another leader may have removed the node, or the entry that added it may have been overwritten.
+        Silence::Removed => ("removed", format!("{name} did not count {others} as a member, and sent it no {beat}s")),
         Silence::Refused => ("refused", format!("{others} rejected {name}'s {beat}s, because it was in a later term")),
         Silence::Lost(1) => ("lost", format!("A {beat} from {name} to {others} was lost")),
         Silence::Lost(count) => ("lost", format!("{count} {beat}s from {name} to {others} were lost")),

@@ -15,7 +15,7 @@ use crate::playground::why::futures::EntryFate;
 use crate::playground::why::record::ElectionEvent;
 use crate::playground::why::subject::RequestName as Request;
 use crate::protocol::view::Quorum;
-use crate::protocol::{Sentence, claim};
+use crate::protocol::{Sentence, Topic, claim};
 use crate::types::NodeId;
 
 pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
@@ -676,6 +676,11 @@ fn role(run: &Run<'_>, node: NodeId) -> Sentence {
     let role = card.node.role;
     let epoch = card.epoch_text();
     let article = role_article(card);
+    // During a view change, no node is a backup yet: it may even be the next primary.
+    let takes_turns = !run.source.claims(Topic::Turn(card.epoch_number())).list.is_empty();
+    if takes_turns && card.node.leader.is_none() {
+        return claim!("role"(node, role, epoch, awaits_view = true), "{node} is waiting for view {epoch} to begin.");
+    }
     match &epoch[..] {
         // Avoids `Acceptor 2 is an acceptor.`
         "" if card.name.starts_with(role) => claim!("role"(node, role, epoch), "{node} is running."),

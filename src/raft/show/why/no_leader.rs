@@ -68,7 +68,13 @@ fn reachable_voters(state: &State<'_>, node: &Raft) -> NodeSet {
 
 /// The reachable voters that refuse `node` their vote, because their logs are more up to date (§5.4.1).
 fn refusing_voters(state: &State<'_>, node: &Raft) -> NodeSet {
-    let refuses = |voter: &&Raft| !voter.log.allows_vote_for(node.log.last_term(), node.log.last_index());
+    let last_term = node.log.last_term();
+    let last_index = node.log.last_index();
+    let refuses = |voter: &&Raft| {
+        let has_newer_log = !voter.log.allows_vote_for(last_term, last_index);
+        // An injected bug can make it vote all the same.
+        has_newer_log && !voter.is_candidate_up_to_date(state.config, last_term, last_index)
+    };
     let with_newer_log: NodeSet = running(state).filter(refuses).map(|voter| voter.id).collect();
     with_newer_log.and(reachable_voters(state, node))
 }

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{Message, View};
+use raft_playground::rng::Ratio;
 use raft_playground::types::{MessageId, NodeId, NodeSet, Process, Span, Spread};
 
 use super::frames::{Frame, field, number_of};
@@ -212,11 +213,14 @@ impl Judge<'_> {
         let Quoted { frame, node, .. } = *quoted;
         let is_forced = frame.has("timer-triggered");
         let Some(timeout) = self.shortest_timeout().filter(|_| !is_forced) else { return Some(true) };
-        // A lease is renewed with each heartbeat, and is a little shorter than the timeout.
+        // Only a heartbeat asks for the next lease, so a short lease can end before anyone is asked to renew it.
         let heartbeat: Span = self.option("heartbeat").parse().ok()?;
+        let drift = u64::from(self.option("drift_bound").parse::<Ratio>().ok()?.ppm());
+        let lease = timeout.0 * (1_000_000 - drift) / (1_000_000 + drift);
+        let time_to_renew = Span(lease.saturating_sub(heartbeat.0));
         let period = match silence {
             Silence::SinceLastReply => timeout,
-            Silence::SinceLastAnsweredMessage => heartbeat.min(Span(timeout.0 / 2)),
+            Silence::SinceLastAnsweredMessage => heartbeat.min(time_to_renew),
         };
 
         let is_recent = |it: &&Rc<Frame>| frame.at.since(it.at) < period;

@@ -91,7 +91,10 @@ impl Judge<'_> {
         let leader: NodeId = self.get("leader");
         let slot = self.number("slot");
         let at: Time = self.get("at");
-        let commit = self.history.last_frame(|frame| frame.at == at && frame.commits(leader, slot))?;
+        // Multi-Paxos can choose a slot before its commit index gets there.
+        let chooses = |frame: &Frame| frame.events_of(leader, "slot-chosen").any(|it| number_of(it, "slot") == slot);
+        let is_commit = |frame: &Frame| frame.at == at && (frame.commits(leader, slot) || chooses(frame));
+        let commit = self.history.last_frame(is_commit)?;
         let view = self.history.view_after(commit.steps, None);
         let card = &view.nodes[node.index()];
         let was_absent = match &self.text("how")[..] {

@@ -340,6 +340,7 @@ fn the_claims_about_rare_situations_are_true() {
     // Slots are chosen out of order.
     check_run::<MultiPaxos>(505, PAXOS, PAXOS_UNSAFE_STEPS, &mut results);
     check_run::<MultiPaxos>(507, PAXOS, PAXOS_UNSAFE_STEPS, &mut results);
+    check_run::<MultiPaxos>(5037, PAXOS, PAXOS_UNSAFE_STEPS, &mut results);
     // A retry is overwritten, and the first attempt committed.
     check_swarm_run::<Raft>(522, &mut results);
     // A node repeats its pre-vote. After a wipe, terms that had a winner are split or won again.
@@ -388,6 +389,14 @@ fn the_claims_about_rare_situations_are_true() {
     check_run::<Raft>(951, &["bug=higher_term_stay_leader"], &[&[]], &mut results);
     check_run::<Raft>(959, &["bug=pre_vote_answers_dropped pre_vote=true"], &[&[]], &mut results);
     check_run::<Raft>(999, &["bug=match_is_leader_last"], &[&[]], &mut results);
+    // A leader has never had a member that another leader added, and a sole voter commits as it appends.
+    check_run::<Raft>(5023, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    check_run::<Raft>(5047, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    // A candidate reaches its voters one after the other.
+    check_run::<Raft>(5091, &["bug=skip_prev_log_term"], &[&[]], &mut results);
+    // A bug makes a voter ignore its newer log, and a lease lasts no longer than the heartbeat interval.
+    check_run::<Raft>(5128, RAFT, RAFT_UNSAFE_STEPS, &mut results);
+    check_swarm_run::<Raft>(5129, &mut results);
     let faults = Vec::from_iter(results.faults.into_values());
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }

@@ -145,7 +145,13 @@ impl Judge<'_> {
                     && term(node()) <= term(self.card("leader"))
             }
             "only-leaders-commit" => self.has_no_leader(),
-            "role" => node().up && node().node.role == self.text("role") && epoch_text(node()) == self.text("epoch"),
+            "role" => {
+                let awaits_view = self.history.run.settings().protocol == "viewstamped" && node().node.leader.is_none();
+                node().up
+                    && node().node.role == self.text("role")
+                    && epoch_text(node()) == self.text("epoch")
+                    && self.optional::<bool>("awaits_view") == awaits_view.then_some(true)
+            }
             "follows" => node().node.leader == Some(self.get("leader")),
             "snapshot-in-transit" => {
                 let peer = self.card("leader").node.peers.iter().find(|peer| peer.node == node().id)?;

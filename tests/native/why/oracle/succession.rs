@@ -242,9 +242,7 @@ impl Judge<'_> {
             }
             "removed" => {
                 let card = &view.nodes[leader.index()];
-                let was_voter =
-                    |frame: &Frame| frame.steps < timeout.steps && frame.after(leader).voters.contains(node);
-                !voters(card).or(card.node.learners).contains(node) && self.history.any_frame(was_voter)
+                !voters(card).or(card.node.learners).contains(node)
             }
             "refused" => {
                 let refusal = last_heard.as_ref().and_then(|frame| frame.event(node, "stale-append"));

@@ -33,7 +33,7 @@ impl Judge<'_> {
         let has_epochs = ["raft", "multi_paxos", "viewstamped"].contains(&protocol);
         let has_other_role = ["viewstamped", "two_phase_commit"].contains(&protocol);
         // The participants of two-phase commit vote too, on transactions.
-        let is_own_word = |word: &str| protocol == "two_phase_commit" && is_quote && ["vote", "votes"].contains(&word);
+        let is_own_word = |word: &str| protocol == "two_phase_commit" && ["vote", "votes", "voted"].contains(&word);
         let has_raft_word = RAFT_WORDS.split(' ').any(|word| says(word) && !is_own_word(word));
         [
             (says("will") && !is_quote, "it promises progress"),

@@ -143,7 +143,7 @@ function leaderUnheard(values) {
     case 'cut-off':
       return `Die ${several} von {leader} erreichten {nodes} nicht.`;
     case 'removed':
-      return `{leader} hatte {nodes} entfernt und schickte ihm keine ${several} mehr.`;
+      return `{leader} zählte {nodes} nicht zu den Mitgliedern und schickte ihm keine ${several}.`;
     case 'refused':
       return `{nodes} lehnte die ${several} von {leader} ab, denn er war schon in einer späteren Amtszeit.`;
     case 'lost':

@@ -139,6 +139,7 @@ const ROLES = {
 /** By protocol and role. @type {Record<string, string>} */
 const OTHER_ROLES = {
   'viewstamped primary': '{node} ist in View {epoch} Primary.',
+  'viewstamped backup': '{node} ist in View {epoch} Backup.',
   'two_phase_commit coordinator': '{node} ist der Koordinator.',
   'single_server server': 'Der Server läuft.',
 };
@@ -245,7 +246,7 @@ const MECHANISMS = {
     election: 'Nur der Koordinator entscheidet, und kein anderer Server springt für ihn ein.',
     'needs-leader': 'Nur der Koordinator entscheidet, und kein anderer Server springt für ihn ein.',
     commit:
-      'Der Koordinator bestätigt eine Anfrage erst, wenn jeder Server seine Zusage auf die Platte geschrieben hat.',
+      'Der Koordinator bestätigt eine Anfrage erst, wenn jeder Server dafür gestimmt und seine Stimme auf die Platte geschrieben hat.',
     replication: 'Ein Server erfährt nur vom Koordinator, wie eine Anfrage ausgegangen ist.',
   },
   eventual: {
@@ -280,7 +281,8 @@ export const claims = {
   'disk-slow': 'Ein Schreibvorgang auf der Platte von {node} dauert {write}.',
   'link-cut': 'Die Verbindung von {from} nach {to} ist getrennt.',
   writing: ({ nodes }) => `{nodes} ${count(nodes) > 1 ? 'schreiben' : 'schreibt'} noch auf die Platte.`,
-  role: ({ role, epoch, protocol }) => {
+  role: ({ role, epoch, protocol, awaits_view: awaitsView }) => {
+    if (awaitsView) return '{node} wartet auf den Beginn von View {epoch}.';
     if (protocol === 'multi_paxos') return `{node} ${PAXOS_ACTIVITIES[`${role}`]}${epoch ? ' in Ballot {epoch}' : ''}.`;
     if (ROLES[`${role}`] && /^\d+$/.test(`${epoch}`)) return `{node} ist in Amtszeit {epoch} ${ROLES[`${role}`]}.`;
     return OTHER_ROLES[`${protocol} ${role}`];
@@ -533,10 +535,10 @@ export const claims = {
   turn: 'Die Server sind reihum Primary, und View {view} fällt an {node}.',
   blocked: ({ nodes }) =>
     count(nodes) > 1
-      ? '{nodes} haben `{command}` zugesagt und sind blockiert: Ohne die Entscheidung des Koordinators dürfen sie weder bestätigen noch abbrechen.'
-      : '{nodes} hat `{command}` zugesagt und ist blockiert: Ohne die Entscheidung des Koordinators darf er weder bestätigen noch abbrechen.',
+      ? '{nodes} haben für `{command}` gestimmt und sind blockiert: Ohne die Entscheidung des Koordinators dürfen sie weder bestätigen noch abbrechen.'
+      : '{nodes} hat für `{command}` gestimmt und ist blockiert: Ohne die Entscheidung des Koordinators darf er weder bestätigen noch abbrechen.',
   aborted: ({ restarted }) =>
-    `Bei {at} brach der Koordinator \`{command}\` ab, denn ${restarted ? 'er war vor der Entscheidung abgestürzt' : 'eine Zusage fehlte noch'}.`,
+    `Bei {at} brach der Koordinator \`{command}\` ab, denn ${restarted ? 'er war vor der Entscheidung abgestürzt' : 'eine Stimme fehlte noch'}.`,
   'write-wins': ({ counter, rival_counter: rival }) =>
     `\`{command}\`, an {node} geschickt, gewinnt gegen \`{rival}\`: ${counter === rival ? 'Der Zähler ist gleich und die Servernummer höher' : 'Der Zähler ist höher, {counter} gegen {rival_counter}'}.`,
 

@@ -181,7 +181,7 @@ export const kinds = {
   'read-index-requested': '{who} fragt {leader} nach dem Leseindex für `{command}`.',
   'read-answered': ({ how, unconfirmed }) =>
     `{who}: {result} bei Eintrag {index}. ${unconfirmed ? 'Wegen eines Fehlers hat er nicht geprüft, ob er noch Leader ist.' : WORDS[`${how}`]}`,
-  'lease-expired': '{who} verliert seine Lease, denn er hat nicht rechtzeitig von einer Mehrheit gehört.',
+  'lease-expired': '{who} verliert seine Lease, denn keine Mehrheit hat sie rechtzeitig erneuert.',
 
   // Entries, members and snapshots.
   'entry-proposed': '{who} hängt `{command}` als Eintrag {index} an sein Log an.',

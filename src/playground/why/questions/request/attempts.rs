@@ -47,9 +47,9 @@ pub(super) fn explain_append_without_majority(run: &Run<'_>, account: &mut Accou
     for node in run.all_nodes().iter() {
         let appends = run.record.append_steps(request, node);
         let Some(&first) = appends.first() else { continue };
-        // What a leader reaches after the commit has nothing to do with the entry.
+        // What a leader reaches after the commit has nothing to do with the entry. A sole voter commits at once.
         let slot = run.step(first).proposed_slot().unwrap_or(0);
-        let mut commits = run.record.commits.iter().filter(|commit| commit.step > first);
+        let mut commits = run.record.commits.iter().filter(|commit| commit.step >= first);
         let committed = commits.find(|commit| commit.node == node && commit.reaches(slot));
         let during = first..committed.map_or(end, |commit| commit.step.min(end));
         let Some(minority) = reach::find_past_minority(run, node, during) else { continue };
