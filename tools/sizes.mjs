@@ -29,7 +29,7 @@ const LIMITS = {
   'the package of the page': 783_000,
   'the package of the workers': 2_348_000,
 };
-/** A phone fetches the translation of each story in a lecture. The longest shipped one has this many. */
+/** A phone fetches the translations of a lecture and of each story in it. The longest shipped one has this many. */
 const STORIES = 10;
 /** The first paint would wait for these files. The recording needs nothing else. */
 const BLOCKING = /<(?:link rel="stylesheet" href|script src)="\.\/(.*?)"/g;
@@ -101,14 +101,15 @@ function translationIn(name) {
  */
 function inLanguage(files, tag) {
   const sizeOf = (/** @type {string} */ name) => statSync(join(folder, name)).size;
-  const stories = readdirSync(join(folder, `room/stories-${tag}`))
-    .filter((name) => !Object.hasOwn(LECTURES, posix.basename(name, '.json')))
-    .map((name) => `room/stories-${tag}/${name}`);
-  const longest = stories.sort((a, b) => sizeOf(b) - sizeOf(a)).slice(0, STORIES);
+  const texts = readdirSync(join(folder, `room/stories-${tag}`)).map((name) => `room/stories-${tag}/${name}`);
+  texts.sort((a, b) => sizeOf(b) - sizeOf(a));
+  const isLecture = (/** @type {string} */ name) => Object.hasOwn(LECTURES, posix.basename(name, '.json'));
+  const [lecture] = texts.filter(isLecture);
+  const stories = texts.filter((name) => !isLecture(name)).slice(0, STORIES);
   const scripts = [...files].filter(
     (name) => (translationIn(name) ?? tag) === tag && !name.startsWith('room/chunks/former-'),
   );
-  return [...scripts, ...longest];
+  return [...scripts, lecture, ...stories];
 }
 
 /** @param {string} message */

@@ -15,7 +15,7 @@ import { CHUNK_NAMES, finishChunks } from './chunks.mjs';
 import { withFirstScreen } from './first-screen.mjs';
 import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { frontPage } from '../site/front-page.mjs';
-import { sentencesModule, writeLanguageFiles } from './language-files.mjs';
+import { writeLanguageFiles } from './language-files.mjs';
 import { copyMinimal } from './minimal.mjs';
 import { COURSE_LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
 import { makeManual } from '../manual/manual.mjs';
@@ -28,7 +28,7 @@ import { loadSimulation, openWasm } from '../shared/simulation.mjs';
 import { siteHeader } from '../shared/site-header.mjs';
 import { copySourceFiles } from '../shared/source-files.mjs';
 import { writeScenarioUrls } from './scenario-urls.mjs';
-import { readSlideTexts } from './slide-texts.mjs';
+import { fewerTexts, writePhoneTexts } from './phone-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
 import { translationImports } from './translation-imports.mjs';
 
@@ -366,24 +366,10 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  * @param {import('esbuild').BuildOptions} options
  */
 async function bundleRoom(from, to, options) {
-  for (const tag of TRANSLATIONS) {
-    await copySourceFiles(join(from, 'core/texts', tag, 'stories'), join(to, `stories-${tag}`), '.json');
-  }
-  // A phone fetches the translation of each story when it comes. It has only the lectures' own pages at once.
-  /** @type {import('esbuild').Plugin} */
-  const noStories = {
-    name: 'no-stories',
-    setup(context) {
-      for (const tag of TRANSLATIONS) {
-        context.onLoad({ filter: new RegExp(`sentences-${tag}\\.js$`) }, async () => ({
-          contents: sentencesModule(await readSlideTexts(from, tag)),
-        }));
-      }
-    },
-  };
+  await writePhoneTexts(from, to);
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
     const script = join(from, `addons/room/${name}.js`);
-    const plugins = [ownStyles, ...(name === 'phone' ? [noStories] : []), ...(options.plugins ?? [])];
+    const plugins = [ownStyles, ...(name === 'phone' ? [fewerTexts] : []), ...(options.plugins ?? [])];
     const entryPoints = [script, join(from, `addons/room/styles/room-${name}.css`)];
     await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });
     await writePage(join(to, page), await readFile(join(from, 'addons/room', page), 'utf8'));

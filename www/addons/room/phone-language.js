@@ -1,12 +1,24 @@
-// The language of a phone. The translations of all stories would be a third of what it may load, so its bundle leaves
-// them out (see tools/bundle/bundle.mjs), and it fetches them story by story.
+// The language of a phone. The translations of all stories and lectures would be a third of what it may load, so its
+// bundle leaves them out (see tools/bundle/phone-texts.mjs), and it fetches them one by one.
 
+import { LECTURES } from '../../core/model/lectures.js';
 import { loadLanguage } from '../../core/texts/languages.js';
 
 /**
  * @typedef {import('../../core/texts/languages.js').Language & { loadStories?: (room: import('./protocol.js').Room) => void }}
  *   PhoneLanguage
  */
+
+/**
+ * The built-in lectures from which a room's title page and slides may come. A lecturer's own one can be a copy of any.
+ *
+ * @param {string} title of the room's lecture
+ */
+function possibleLectures(title) {
+  const names = /** @type {(keyof typeof LECTURES)[]} */ (Object.keys(LECTURES));
+  const builtIn = names.find((name) => LECTURES[name] === title);
+  return builtIn ? [builtIn] : names;
+}
 
 /**
  * @param {string} tag
@@ -34,9 +46,10 @@ export async function loadPhoneLanguage(tag, onChange) {
     ...language,
     translate: (text, source) => sentences.get(text) ?? language.translate(text, source),
     // The next story loads before it begins, and at the end the saved runs need the titles of all.
-    loadStories({ parts, part, state }) {
+    loadStories({ title, parts, part, state }) {
       const needed = state === 'stopped' ? parts : parts.slice(Math.max(0, part), part + 2);
-      for (const { story } of needed) if (story && !asked.has(story)) load(story);
+      const names = [...possibleLectures(title), ...needed.flatMap(({ story }) => story ?? [])];
+      for (const name of names) if (!asked.has(name)) load(name);
     },
   };
 }

@@ -169,16 +169,24 @@ test('a scene without a sentence tells its event, or else how things stand', asy
   assert.deepEqual(tellScene({ views: scene.views, sentence: 'Look.' }), { sentence: 'Look.' });
 });
 
-test('a phone fetches the German of this story and the next, and again after a failure', async (t) => {
+test('a phone fetches the German of its lecture, this story and the next, and again after a failure', async (t) => {
   const fetch = t.mock.method(globalThis, 'fetch', async (path) => new Response(readFileSync(`dist/room/${path}`)));
   fetch.mock.mockImplementationOnce(() => Promise.reject(new TypeError('offline')));
   const parts = ['one_server', 'election', 'replication', 'partition'].map((story) => ({ story }));
   const language = await loadPhoneLanguage('de', () => {});
-  language.loadStories({ parts, part: 1 });
+  language.loadStories({ title: 'Raft in ten minutes', parts, part: 1 });
   await settle();
-  language.loadStories({ parts, part: 1 });
+  language.loadStories({ title: 'Raft in ten minutes', parts, part: 1 });
   assert.deepEqual(
     fetch.mock.calls.map(({ arguments: [path] }) => path),
-    ['election', 'replication', 'election'].map((name) => `./stories-de/${name}.json`),
+    ['ten_minutes', 'election', 'replication', 'ten_minutes'].map((name) => `./stories-de/${name}.json`),
+  );
+
+  // A renamed copy of a built-in lecture can have the slides of any.
+  fetch.mock.resetCalls();
+  language.loadStories({ title: 'Week 5', parts, part: 1 });
+  assert.deepEqual(
+    fetch.mock.calls.map(({ arguments: [path] }) => path),
+    ['in_practice', 'how_raft_works', 'building_on_raft'].map((name) => `./stories-de/${name}.json`),
   );
 });

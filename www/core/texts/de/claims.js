@@ -4,7 +4,8 @@
 // All protocols share some kinds. Their sentences do without "Amtszeit", which only Raft has.
 
 import { accountClaims } from './accounts.js';
-import { experimentClaims, listed } from './experiments.js';
+import { experimentClaims } from './experiments.js';
+import { listed } from './lists.js';
 import { protocolClaims } from './protocol-claims.js';
 import { rounded } from './times.js';
 import { GUARANTEES, violationDetail } from './violations.js';

@@ -1,6 +1,7 @@
 // What "Why?" says about its experiments, in German. The results, which `{why}` stands for, are in kinds.js.
 
 import { capitalize } from '../../model/format.js';
+import { describeLinks, listed } from './lists.js';
 import { rounded } from './times.js';
 
 /** @import { Kinds, Values } from '../phrases.js' */
@@ -23,13 +24,6 @@ const ACTIONS = {
   duplicate: 'das Verdoppeln einer Nachricht von {from} an {to}',
   delay: 'das Verzögern einer Nachricht von {from} an {to}',
 };
-
-/** @param {Values} values */
-export function describeLinks({ links }) {
-  if (links === 'all') return 'auf allen Verbindungen';
-  const [from, arrow, to] = String(links).split(/(->|--)/);
-  return arrow === '->' ? `von ${from} nach ${to}` : `zwischen ${from} und ${to}`;
-}
 
 /** The messages that have no name in a protocol. @type {Record<string, [one: string, several: string]>} */
 const MESSAGES = {
@@ -97,18 +91,6 @@ export const faults = Object.fromEntries(
     (values) => withCircumstances(typeof name === 'string' ? name : `${name(values)}`, values),
   ]),
 );
-
-/**
- * `a, b und c`, or `a sowie b` if an item has an "und" of its own.
- *
- * @param {Values[string]} list
- */
-export function listed(list) {
-  const items = /** @type {string[]} */ (list);
-  if (items.length === 1) return items[0];
-  const and = items.some((item) => item.includes(' und ')) ? 'sowie' : 'und';
-  return `${items.slice(0, -1).join(', ')} ${and} ${items.at(-1)}`;
-}
 
 /** @param {Values} values */
 function nameOrigins({ origins, originCount, startsWithSustaining, doubtful }) {

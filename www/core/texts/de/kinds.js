@@ -1,6 +1,6 @@
 // Events and refusals of the simulation in German, by the kinds of docs/kinds.md. See `translateKind` in by-kind.js.
 
-import { describeLinks } from './experiments.js';
+import { describeLinks } from './lists.js';
 import { reactions } from './reactions.js';
 import { rounded } from './times.js';
 
