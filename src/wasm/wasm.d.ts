@@ -1180,6 +1180,10 @@ export interface PreparedPart {
   slide?: Array<SlideLine>;
   /** The presenter's note for a slide; can be empty. */
   note: string;
+  /** The diagram of a slide. */
+  diagram?: SlideDiagram;
+  /** The answer to what a slide asks. */
+  answer?: string;
   /** Why the story cannot be read. The other parts can be shown all the same. */
   error?: string;
 }
@@ -1394,13 +1398,20 @@ export type Shape = 'triangle' | 'square' | 'dot' | 'diamond' | 'block' | 'tag';
 /** Whether a reply says yes or no. Drawn as + or −. */
 export type Sign = 'plus' | 'minus';
 
-/** What a slide has besides the title of its part. A room server stores this. */
+/** What a slide has besides the title of its part. A room server stores this, and derives a lecture's ID from it. */
 export interface Slide {
   /** Its lines, without empty ones and without indentation. */
   text: string;
   /** For the presenter; can be empty. */
   note: string;
+  /** It is shown beside the text. */
+  diagram?: SlideDiagram;
+  /** The answer to what the slide asks, for the presenter and for a handout with answers. */
+  answer?: string;
 }
+
+/** A built-in diagram that a slide can show. */
+export type SlideDiagram = 'roles' | 'rpcs' | 'majorities';
 
 /** A paragraph or a bullet of a slide. */
 export interface SlideLine {

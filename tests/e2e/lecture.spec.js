@@ -330,6 +330,7 @@ test('a slide is written in the editor, fits the projector, and asks its questio
   await page.keyboard.type('Terms');
   const part = dialog.locator('details[open]');
   await part.getByLabel('Text of this slide').fill(`<b>One</b> \`leader\`\n${'- A bullet\n'.repeat(11)}`);
+  await part.getByLabel('Diagram').selectOption('majorities');
   await part.getByLabel('Note for you').fill('Slowly.');
   await part.getByRole('button', { name: 'Add the question' }).click();
   await part.getByRole('checkbox', { name: 'A is right' }).check();
@@ -341,7 +342,8 @@ test('a slide is written in the editor, fits the projector, and asks its questio
   await page.keyboard.press('PageDown');
   const slide = page.locator('.slide');
   await expect(slide.locator('h2, p, code')).toHaveText(['Terms', '<b>One</b> leader', 'leader']);
-  await expect(slide.getByRole('listitem').last()).toBeInViewport({ ratio: 1 });
+  await expect(slide.locator('.slide-lines li').last()).toBeInViewport({ ratio: 1 });
+  await expect(slide.getByRole('figure', { name: 'The overlapping majorities' })).toBeInViewport({ ratio: 1 });
   await expect(presenter.locator('.presenter-notes')).toHaveText('Slowly.');
   await expectAccessible(page, { include: '.stage-page' });
   await presenter.keyboard.press('PageDown');

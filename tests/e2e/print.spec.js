@@ -35,6 +35,22 @@ test('a printed lesson has its questions and pictures, and answers only on reque
   expect(await page.evaluate(() => localStorage['raft-playground.lessons']), 'the progress').toBeUndefined();
 });
 
+test('the styles of a lesson leave its diagram alone, on screen and on paper', async ({ page }) => {
+  await page.goto('/learn/who-may-win.html');
+  const findRestyled = (texts) =>
+    texts.flatMap((text) => {
+      const { display, fontSize } = getComputedStyle(text);
+      const isAsDrawn = display !== 'none' && Math.abs(parseFloat(fontSize) - text.getAttribute('font-size')) < 0.01;
+      return isAsDrawn ? [] : text.textContent;
+    });
+  const texts = page.locator('.slide-diagram text');
+  await expect(texts.first()).toBeAttached();
+  for (const media of ['screen', 'print']) {
+    await page.emulateMedia({ media });
+    expect(await texts.evaluateAll(findRestyled)).toEqual([]);
+  }
+});
+
 test('a sheet has the same exercises for everybody, and its answers on a page of their own', async ({ page }) => {
   await page.goto('/learn/practice.html?kind=who-can-win&level=2&seed=7');
   await page.getByLabel('Number of exercises').fill('2');
@@ -53,12 +69,14 @@ test('a sheet has the same exercises for everybody, and its answers on a page of
   await expect(sheet.getByText('vote for n2').filter({ visible: true })).toHaveCount(1);
 });
 
-const LECTURE = `format = 2
+const LECTURE = `format = 3
 title = "My <b>lecture</b>"
 [[part]]
 title = "Terms"
 slide = "- At most one leader"
+diagram = "rpcs"
 note = "Draw a timeline."
+answer = "Or none."
 [[part]]
 title = "A telling title"
 text = '''
@@ -94,14 +112,15 @@ test('a lecture prints as a light handout, with answers and notes only on reques
     'How many votes?',
     'A telling title',
   ]);
-  await expect(handout.locator('figure svg:visible')).toHaveCount(2);
+  await expect(handout.locator('.handout-picture svg:visible')).toHaveCount(2);
+  await expect(handout.getByRole('figure', { name: 'The fields of RequestVote' })).toBeVisible();
   await expect(handout.locator('.handout-legend svg:visible')).toHaveCount(10);
-  await expect(handout).not.toContainText(/Right answer|majority|timeline/);
+  await expect(handout).not.toContainText(/Right answer|majority|timeline|Or none/);
 
   await page.emulateMedia({ media: null });
   await page.getByRole('button', { name: 'Print a handout' }).press('Enter');
   await expectAccessible(page, { include: 'dialog' });
   for (const key of ['Space', 'Tab', 'Space', 'Tab', 'Enter']) await page.keyboard.press(key);
-  await expect(handout).toContainText(/Draw a timeline.*Right answer: B\s+That is a majority/s);
+  await expect(handout).toContainText(/Or none.*Draw a timeline.*Right answer: B\s+That is a majority/s);
   expect(await countPages()).toBe(1);
 });

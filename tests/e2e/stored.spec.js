@@ -158,12 +158,12 @@ for (const { release, text } of releasedFiles('addresses.txt')) {
 test('links, lectures and stored values of a newer version are refused', async ({ page }) => {
   await openPage(page, '?story=partition&format=2&scene=3&lang=de');
   await expect(page.locator('.stage-message')).toContainText('Dieser Link stammt von einer neueren Version');
-  await page.route('**/lectures/your_file.toml', (route) => route.fulfill({ body: 'format = 3\n' }));
+  await page.route('**/lectures/your_file.toml', (route) => route.fulfill({ body: 'format = 4\n' }));
   await openPage(page, '?lecture=your_file');
   await expect(page.locator('.stage-message')).toContainText('A newer version of this page wrote this lecture');
 
   const newer = '{"format":2}';
-  const lecture = 'format = 3\n';
+  const lecture = 'format = 4\n';
   await store(page, {
     'raft-playground.theme': newer,
     'raft-playground.lessons': newer,

@@ -11,6 +11,7 @@ import { addExperiments, prepareExperiments } from './experiments.mjs';
 import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 import { findMistakes } from './lesson-checks.mjs';
+import { addDiagrams } from './lesson-diagrams.mjs';
 import { exercisesHtml, parsePractice, resultHtml, switchesHtml } from './lesson-end.mjs';
 import { linkFigures, openerHtml } from './lesson-figures.mjs';
 import { figuresOf, readLessons, readStory } from './lesson-files.mjs';
@@ -201,7 +202,7 @@ function pageOf(edition, { title, description, name, content, place = '', script
     withSearch({
       ...{ root, tag, title, description },
       place: 'learn',
-      styles: ['learn.css'],
+      styles: content.includes('class="slide-diagram"') ? ['picture.css', 'learn.css'] : ['learn.css'],
       head: `<script src="${root}learn.js"></script>${results}`,
       scripts: [script],
       attributes: {
@@ -235,7 +236,8 @@ async function lessonPage(edition, from, lesson, lessons, end) {
   const linked = await linkFigures(from, withQuestions, edition, (piece) => addFolds(piece, lesson, texts.fold));
   for (const problem of [...findMistakes(lesson, lessons, texts), ...linked.problems])
     console.warn(`${lesson.file}: ${problem}`);
-  const html = await addPaper(from, await addPictures(edition, from, linked.html, texts.figure), edition);
+  const withPaper = await addPaper(from, await addPictures(edition, from, linked.html, texts.figure), edition);
+  const html = await addDiagrams(withPaper, edition.tag);
   const opener = await addPictures(edition, from, await openerHtml(from, lesson), () => texts.opener);
   const [introduction] = html.split(/<h2|<div class="passage/);
   return pageOf(edition, {

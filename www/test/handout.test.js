@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { LECTURES } from '../core/model/lectures.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { playStories } from '../teaching/lecture/handout-content.js';
-import { arrangeRows } from '../teaching/lecture/handout-rows.js';
+import { arrangeRows, groupBlocks } from '../teaching/lecture/handout-rows.js';
 import { loadLecture } from '../teaching/lecture/load-lecture.js';
 import { wasm } from './packages.js';
 import { textOf } from './stories.js';
@@ -66,6 +66,15 @@ test('questions are graded, also by the next scene, and those of the lecturer co
   assert.deepEqual(scenes[0].notes, ['A note.']);
 });
 
+test('scenes have the numbers that the projector shows, also with inserted and skipped ones', async () => {
+  const numbersOf = async (lecture) =>
+    (await playLecture(lecture)).stories[0].scenes.map(({ number }) => number).join(' ');
+  const script = 'say "A."\nsay 1a "B."\nsay "C."\nsay "D."';
+  assert.equal(await numbersOf(partWith(script)), '1 1a 2 3');
+  assert.equal(await numbersOf(`${partWith(script)}skip = [2]`), '1 1a 2');
+  assert.equal(await numbersOf(partWith('say 0a "A."\nsay 0b "B."')), '1 2');
+});
+
 test('without answers, no picture up to a question says how many votes are needed', async () => {
   const [{ scenes }] = (await playLecture(ELECTION)).stories;
   for (const { picture, pictureWithoutClues } of scenes.slice(0, 2)) {
@@ -120,4 +129,10 @@ test('without answers, the scene after a question starts a page, and the title w
   const rowsOf = (hasAnswers) => arrangeRows(scenes, { hasAnswers }).map(describe);
   assert.deepEqual(rowsOf(false), ['1 2', '3', 'page 4 5', 'page title 6 7', 'title 8']);
   assert.deepEqual(rowsOf(true), ['title 1 2', 'title 3', 'title 4 5', 'title 6 7', 'title 8']);
+});
+
+test('the last two blocks before a page break or the end stay together, and a single one is marked', () => {
+  const blocks = [...'abcDEfGhi'].map((name) => ({ name, startsPage: name === name.toUpperCase() }));
+  const describe = ({ blocks, isAlone }) => blocks.map(({ name }) => name).join('') + (isAlone ? ' alone' : '');
+  assert.deepEqual(groupBlocks(blocks).map(describe), ['a', 'bc', 'D alone', 'Ef', 'G', 'hi']);
 });

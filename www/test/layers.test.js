@@ -12,6 +12,7 @@ const LAYERS = [
   ['sim.js', 'sim-arguments.js', 'site/', 'teaching/course/'],
   ['shell/embed/'],
   ['teaching/recorder/', 'teaching/lecture/'],
+  ['teaching/diagrams/'],
   ['shell/front-page/'],
   ['views/lab/'],
   ['views/break-it/'],

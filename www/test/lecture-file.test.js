@@ -84,7 +84,7 @@ test('a wrong lecture is refused with a sentence', () => {
     ['[[part]]\nscenario = "../secret"', /Missing scenario .*: “..\/secret” is not a valid name/],
     ['[[part]]\nscenario = "x"\nskip = ["two"]', /`skip` in part 1/],
     ['[[part]]\nscenario = "x"\nsay = { two = "x" }', /`say` in part 1/],
-    ['format = 3\nchapters = []', /^A newer version of this page wrote this lecture/],
+    ['format = 4\nchapters = []', /^A newer version of this page wrote this lecture/],
     ['format = "new"\n[[part]]\nscenario = "x"', /`format` must be/],
     ['format = { a = 1 }\n[[part]]\nscenario = "x"', /`format` must be/],
     ['[[part]]\nscenario = { a = 1 }', /Missing scenario/],
@@ -152,7 +152,7 @@ test('a wrong story spoils only its part, and the title page says so', async () 
 test('a lecture is known as one, and as a newer one, even if it cannot be read', () => {
   assert.ok(wasm.is_lecture('title = [1 2]\n[[part]]\nscenario = "x"'));
   assert.deepEqual(
-    ['format = 3', 'format = 2', 'format = 0', null].map((text) => isNewerLecture(text, wasm)),
+    ['format = 4', 'format = 3', 'format = 0', null].map((text) => isNewerLecture(text, wasm)),
     [true, false, false, false],
   );
 });

@@ -12,11 +12,11 @@ import { wasm } from './packages.js';
 
 const readStory = (name) => readFileSync(new URL(`../scenarios/${name}.toml`, import.meta.url), 'utf8');
 const storyPart = (scenario, changes = {}) => ({ scenario, skip: [], say: {}, note: {}, ...changes });
-const slidePart = (text, note = '') => ({ ...newSlide(), slide: { text, note } });
+const slidePart = (text, more = {}) => ({ ...newSlide(), slide: { text, note: '', ...more } });
 const write = (...part) => writeLecture({ title: 'T', subtitle: '', end: '', part });
 const load = (...parts) => loadLecture(write(...parts), wasm, async (name) => readStory(name));
 
-test('only a lecture with a slide gets the new format', () => {
+test('a lecture gets the oldest format that it needs', () => {
   const story = storyPart('partition', { skip: [2, '7a'], say: { 1: 'Hello.' } });
   const head = 'title = "T"\nsubtitle = ""\nend = ""\n\n[[part]]\nscenario = "partition"\nskip = [2, "7a"]\n';
   assert.equal(write(story), `format = 1\n${head}say.1 = "Hello."\n`);
@@ -25,11 +25,17 @@ test('only a lecture with a slide gets the new format', () => {
     `format = 1\n${head}skip_questions = [4]\nsay.1 = "Hello."\n`,
   );
   assert.match(write(story, newSlide()), /^format = 2\n/);
+  assert.match(write(story, slidePart('', { diagram: 'roles' })), /^format = 3\n/);
+  assert.match(write(story, slidePart('', { answer: 'Yes.' })), /^format = 3\n/);
 });
 
 test('any text of a slide survives saving', () => {
   const typed = "- a \"b\" \\ ''' “c” <i>d</i>\n[[part]]\n# \0\x7f\u00a0😀";
-  for (const part of [slidePart(typed, typed), slidePart('')]) {
+  for (const part of [
+    slidePart(typed, { note: typed, answer: typed }),
+    slidePart(''),
+    slidePart('', { diagram: 'rpcs' }),
+  ]) {
     assert.deepEqual(wasm.read_lecture(write(part)).part, [part]);
   }
 });

@@ -219,8 +219,9 @@ impl Definitions {
         self.revision_of(&file, parsed, warnings)
     }
 
-    pub(crate) fn has_slides(&self) -> bool {
-        self.0.values().flatten().any(|revision| revision.program.has_slides())
+    /// The oldest format in which all revisions can be stored.
+    pub(crate) fn oldest_format(&self) -> u64 {
+        self.0.values().flatten().map(|revision| revision.program.oldest_format()).max().unwrap_or(1)
     }
 
     /// The bytes of all revisions.
@@ -602,8 +603,9 @@ impl Part {
 }
 
 impl Program {
-    pub(crate) fn has_slides(&self) -> bool {
-        self.parts.iter().any(|part| part.slide.is_some())
+    /// The oldest format in which this can be stored. A room server's formats have grown with those of lectures.
+    pub(crate) fn oldest_format(&self) -> u64 {
+        self.parts.iter().filter_map(|part| part.slide.as_ref()).map(Slide::oldest_format).max().unwrap_or(1)
     }
 
     fn size(&self) -> usize {

@@ -92,8 +92,8 @@ pub(crate) struct SavedRoom {
 }
 
 impl SavedRoom {
-    pub(crate) fn has_slides(&self) -> bool {
-        self.program.has_slides()
+    pub(crate) fn oldest_format(&self) -> u64 {
+        self.program.oldest_format()
     }
 }
 

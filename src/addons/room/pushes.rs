@@ -116,6 +116,7 @@ impl Room {
             number: self.show().map_or(0, number),
             total: part_on_screen.and_then(|part| count_scenes(self.scenarios[part].as_ref()?)),
             slide: self.slide().map(Slide::lines),
+            diagram: self.slide().and_then(|slide| slide.diagram),
             hidden: self.hidden(),
             scene: self.scene_id(),
             pointers: self.pointers(),
@@ -152,8 +153,8 @@ impl Room {
         };
         let notes = match (self.show(), self.slide()) {
             (Some(show), _) => show.scene().notes.clone(),
-            (None, Some(slide)) if !slide.note.is_empty() => vec![slide.note.clone()],
-            _ => Vec::new(),
+            (None, Some(slide)) => slide.notes(),
+            (None, None) => Vec::new(),
         };
         Notes {
             notes,

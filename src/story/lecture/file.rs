@@ -8,6 +8,7 @@ use toml::de::{DeTable, DeValue};
 
 use super::keys::{LECTURE_KEYS, PART_KEYS, read_keys, read_scene, read_text};
 use super::questions::read_questions;
+use super::slide::SlideKeys;
 use super::values::{Value, entries, items, plain_decimal, scalar};
 use super::{FORMAT, Lecture, LectureError, LecturePart, Remark, SceneChanges, Slide, Story};
 use crate::scenario::{backslash_warnings, misspelt_header, tidy_toml, unknown_escape};
@@ -90,26 +91,28 @@ impl LecturePart {
 
     /// Reads one `[[part]]`. `place` is how messages refer to it, such as `part 2`.
     fn parse(source: &str, table: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Result<LecturePart, Remark> {
-        let [scenario, text, slide, title, skip, skip_questions, say, note, question] =
+        let [scenario, text, slide, title, skip, skip_questions, say, note, question, diagram, answer] =
             read_keys(table, PART_KEYS, place, warnings);
         let story_key = scenario.or(text);
-        let span = story_key.or(slide).unwrap_or(table).span();
+        let slide_key = slide.or(diagram);
+        let span = story_key.or(slide_key).unwrap_or(table).span();
 
         let mut changes = SceneChanges::default();
-        let story = if let (Some(slide), None) = (slide, story_key) {
+        let story = if slide_key.is_some() && story_key.is_none() {
             for (key, value) in [("skip", skip), ("skip_questions", skip_questions), ("say", say)] {
                 if let Some(value) = value {
                     warnings.push((value.span(), format!("`{key}` in {place} is ignored: a slide has no scenes.")));
                 }
             }
-            Story::Slide(Slide::parse(source, slide, note, place, warnings)?)
+            Story::Slide(Slide::parse(source, SlideKeys { slide, diagram, note, answer }, place, warnings)?)
         } else {
             let story = read_story(table, scenario, text, place, warnings).map_err(|why| (span.clone(), why))?;
-            if let Some(slide) = slide {
+            for (key, value) in [("slide", slide), ("diagram", diagram), ("answer", answer)] {
+                let Some(value) = value else { continue };
                 let why = format!(
-                    "`slide` in {place} is ignored because that part already has a story: add [[part]] above the slide."
+                    "`{key}` in {place} is ignored because that part already has a story: add [[part]] above the slide."
                 );
-                warnings.push((slide.span(), why));
+                warnings.push((value.span(), why));
             }
             changes = SceneChanges {
                 skip: read_scenes(skip, "skip", place)?,
@@ -181,11 +184,11 @@ fn read_story(
     Err(format!("Missing scenario in {place} of this lecture{cause}. {advice}"))
 }
 
-/// If an unknown key of a part resembles `scenario`, `text` or `slide`: the end of a sentence that suggests that key.
+/// If an unknown key of a part resembles one that says what the part shows: the end of a sentence that suggests it.
 fn misspelled_story_key(part: &Value<'_>) -> Option<String> {
     entries(part).into_iter().find_map(|(key, _)| {
         let is_known = PART_KEYS.iter().any(|known| known.eq_ignore_ascii_case(&key));
-        let suggestion = did_you_mean(&key, ["scenario", "text", "slide"]);
+        let suggestion = did_you_mean(&key, ["scenario", "text", "slide", "diagram"]);
         (!is_known && !suggestion.is_empty()).then(|| format!("the unknown key `{}`{suggestion}", excerpt(&key)))
     })
 }

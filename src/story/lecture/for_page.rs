@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
-use super::{Lecture, LecturePart, LectureQuestion, SceneChanges, Slide, SlideLine, Story};
+use super::{Lecture, LecturePart, LectureQuestion, SceneChanges, Slide, SlideDiagram, SlideLine, Story};
 use super::{advice_for_prose, last_asking_scene, remove_questions};
 use crate::scenario::{Scenario, ScenarioError};
 use crate::story::script_scenes::script_scenes;
@@ -105,6 +105,10 @@ struct PreparedPart {
     slide: Option<Vec<SlideLine>>,
     /// The presenter's note for a slide; can be empty.
     note: String,
+    /// The diagram of a slide.
+    diagram: Option<SlideDiagram>,
+    /// The answer to what a slide asks.
+    answer: Option<String>,
     /// Why the story cannot be read. The other parts can be shown all the same.
     error: Option<String>,
 }
@@ -162,6 +166,8 @@ impl LecturePart {
                 title: self.title.clone(),
                 slide: Some(slide.lines()),
                 note: slide.note.clone(),
+                diagram: slide.diagram,
+                answer: slide.answer.clone(),
                 ..PreparedPart::default()
             });
         }

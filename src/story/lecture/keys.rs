@@ -9,8 +9,8 @@ use crate::types::{did_you_mean, excerpt};
 /// The title page shows the warnings, and has no room for more.
 const MAX_UNKNOWN_KEYS: usize = 5;
 pub(super) const LECTURE_KEYS: [&str; 5] = ["format", "title", "subtitle", "end", "part"];
-pub(super) const PART_KEYS: [&str; 9] =
-    ["scenario", "text", "slide", "title", "skip", "skip_questions", "say", "note", "question"];
+pub(super) const PART_KEYS: [&str; 11] =
+    ["scenario", "text", "slide", "title", "skip", "skip_questions", "say", "note", "question", "diagram", "answer"];
 pub(super) const QUESTION_KEYS: [&str; 5] = ["text", "choices", "right", "why", "scene"];
 
 /// The value of each of the keys `names` in a table, in any letter case. Other keys get a warning, up to a limit.
@@ -20,19 +20,33 @@ pub(super) fn read_keys<'v, 'a, const N: usize>(
     place: &str,
     warnings: &mut Vec<Remark>,
 ) -> [Option<&'v Value<'a>>; N] {
-    let mut known = names.map(|name| table.get_ref().get(name));
+    let mut known = [None; N];
+    fill_keys(&mut known, table, &names, place, warnings);
+    known
+}
+
+/// The body of [`read_keys`]. It is not generic, so the web app's wasm has only one copy of it.
+fn fill_keys<'v, 'a>(
+    known: &mut [Option<&'v Value<'a>>],
+    table: &'v Value<'a>,
+    names: &[&str],
+    place: &str,
+    warnings: &mut Vec<Remark>,
+) {
+    for (value, name) in known.iter_mut().zip(names) {
+        *value = table.get_ref().get(*name);
+    }
     for (typed, value) in entries(table) {
         match names.iter().position(|name| name.eq_ignore_ascii_case(&typed)) {
             // If a key is there in several letter cases, the exact spelling wins, or else the first.
             Some(at) if names[at] == typed || known[at].is_none() => known[at] = Some(value),
             _ if warnings.len() < MAX_UNKNOWN_KEYS => {
-                let why = format!("`{}` in {place} is ignored: {}", excerpt(&typed), advice(&typed, &names));
+                let why = format!("`{}` in {place} is ignored: {}", excerpt(&typed), advice(&typed, names));
                 warnings.push((value.span(), why));
             }
             _ => {}
         }
     }
-    known
 }
 
 /// What to do about a key that a table with these `names` does not have.
@@ -42,6 +56,8 @@ fn advice(typed: &str, names: &[&str]) -> String {
     let is_in_question = names == QUESTION_KEYS;
     if is_in_question && belongs_to(&["question"]) {
         "put the question's wording in `text`.".to_string()
+    } else if is_in_question && belongs_to(&["answer"]) {
+        "name the correct choice in `right`, and explain it in `why`.".to_string()
     } else if is_in_question && belongs_to(&PART_KEYS) {
         "move it above [[part.question]].".to_string()
     } else if belongs_to(&LECTURE_KEYS) && key != "part" {
@@ -53,10 +69,15 @@ fn advice(typed: &str, names: &[&str]) -> String {
     } else if belongs_to(&PART_KEYS) {
         "move it below a [[part]].".to_string()
     } else {
-        let suggestion = did_you_mean(typed, names);
-        let end = if suggestion.is_empty() { "." } else { &suggestion };
-        format!("expected {}{end}", names.join(", "))
+        list_expected(typed, names)
     }
+}
+
+/// The end of a sentence that lists the valid `names`, and suggests one that resembles what was typed.
+pub(super) fn list_expected(typed: &str, names: &[&str]) -> String {
+    let suggestion = did_you_mean(typed, names);
+    let end = if suggestion.is_empty() { "." } else { &suggestion };
+    format!("expected {}{end}", names.join(", "))
 }
 
 /// Reads a value as a text, which is empty for a missing key. A number or a date is the text that was typed: the course

@@ -27,6 +27,8 @@
 //! Raft divides time into terms.
 //! - Each has at most one leader.
 //! '''
+//! diagram = "roles"         # a file with `diagram` or `answer` gets format 3
+//! answer = "For the presenter, and for a handout with answers."
 //! ```
 //!
 //! A lecture is read in two stages, because the web app must fetch the stories that it names in between.
@@ -57,14 +59,15 @@ pub(crate) use file::fold_name;
 pub(crate) use file::is_meant_as_lecture;
 
 pub(crate) use questions::LectureQuestion;
-pub(crate) use slide::{Slide, SlideLine, advice_for_prose};
+pub(crate) use slide::{Slide, SlideDiagram, SlideLine, advice_for_prose};
 pub(crate) use story_questions::{last_asking_scene, remove_questions};
 
 use crate::scenario::{ScenarioError, tidy_toml};
 
-/// The newest format that this version reads, which adds slides. The page writes it only for a lecture that has one, so
-/// that older releases still open all others; see `www/core/model/formats.js`.
-const FORMAT: u8 = 2;
+/// The newest format that this version reads. Format 2 adds slides, and format 3 their diagrams and answers. The web
+/// app writes the oldest format that a lecture needs, so that older releases can open it; see
+/// `www/core/model/formats.js`.
+const FORMAT: u8 = 3;
 
 /// A sentence about some bytes of the file.
 pub(crate) type Remark = (Range<usize>, String);

@@ -1,10 +1,10 @@
-//! Slides: parts that have a few lines of text in place of a story.
+//! Slides: parts that have a few lines of text, and perhaps a diagram, in place of a story.
 
 use serde::Serialize;
 use toml::de::DeTable;
 
 use super::Remark;
-use super::keys::read_text;
+use super::keys::{list_expected, read_text};
 use super::values::{Value, items};
 use crate::scenario::tidy_toml;
 
@@ -14,7 +14,33 @@ const BULLET: &str = "- ";
 const MAX_LINES: usize = 12;
 const MAX_CHARACTERS: usize = 800;
 
-/// What a slide has besides the title of its part. A room server stores this.
+/// The built-in diagrams, by their names in a file. `www/teaching/diagrams/` draws them.
+const DIAGRAMS: [(&str, SlideDiagram); 3] =
+    [("roles", SlideDiagram::Roles), ("rpcs", SlideDiagram::Rpcs), ("majorities", SlideDiagram::Majorities)];
+
+/// A built-in diagram that a slide can show.
+#[derive(Clone, Copy, PartialEq, Debug, Serialize)]
+#[cfg_attr(not(target_arch = "wasm32"), derive(serde::Deserialize))]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum SlideDiagram {
+    /// The three roles and their transitions.
+    Roles,
+    /// The fields of RequestVote and AppendEntries.
+    Rpcs,
+    /// The overlapping majorities behind Leader Completeness.
+    Majorities,
+}
+
+/// The values of the keys of a part that make up its slide.
+pub(super) struct SlideKeys<'v, 'a> {
+    pub(super) slide: Option<&'v Value<'a>>,
+    pub(super) diagram: Option<&'v Value<'a>>,
+    pub(super) note: Option<&'v Value<'a>>,
+    pub(super) answer: Option<&'v Value<'a>>,
+}
+
+/// What a slide has besides the title of its part. A room server stores this, and derives a lecture's ID from it.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(not(target_arch = "wasm32"), derive(serde::Deserialize))]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -23,6 +49,12 @@ pub(crate) struct Slide {
     pub(crate) text: String,
     /// For the presenter; can be empty.
     pub(crate) note: String,
+    /// It is shown beside the text.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) diagram: Option<SlideDiagram>,
+    /// The answer to what the slide asks, for the presenter and for a handout with answers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) answer: Option<String>,
 }
 
 /// A paragraph or a bullet of a slide.
@@ -36,23 +68,19 @@ pub(crate) struct SlideLine {
 }
 
 impl Slide {
-    /// Reads the keys `slide` and `note` of a part. `slide` can also be a list of lines.
+    /// Reads the keys of a part that has no story.
     pub(super) fn parse(
         source: &str,
-        slide: &Value<'_>,
-        note: Option<&Value<'_>>,
+        SlideKeys { slide, diagram, note, answer }: SlideKeys<'_, '_>,
         place: &str,
         warnings: &mut Vec<Remark>,
     ) -> Result<Slide, Remark> {
-        let mut lines = Vec::new();
-        for item in items(Some(slide)) {
-            let typed = read_text(source, Some(item), &format!("`slide` in {place}"))?;
-            lines.extend(typed.lines().map(str::trim).filter(|line| !line.is_empty()).map(String::from));
-        }
+        let lines = read_lines(source, slide, &format!("`slide` in {place}"))?;
         let text = lines.join("\n");
 
         let characters = text.chars().count();
-        if lines.len() > MAX_LINES || characters > MAX_CHARACTERS {
+        let is_too_long = lines.len() > MAX_LINES || characters > MAX_CHARACTERS;
+        if is_too_long && let Some(slide) = slide {
             let length = if lines.len() == 1 { "1 line".to_string() } else { format!("{} lines", lines.len()) };
             let why = format!(
                 "The text on the slide in {place} may be too small to read: it has {length} and {characters} \
@@ -62,7 +90,22 @@ impl Slide {
         }
 
         let note = read_text(source, note, &format!("`note` of the slide in {place}"))?;
-        Ok(Slide { text, note })
+        let diagram = diagram.and_then(|name| read_diagram(name, place, warnings));
+        let answer = answer.and_then(|text| read_answer(source, text, place, warnings));
+        Ok(Slide { text, note, diagram, answer })
+    }
+
+    /// The oldest format of a lecture that can have this slide.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn oldest_format(&self) -> u64 {
+        if self.diagram.is_some() || self.answer.is_some() { 3 } else { 2 }
+    }
+
+    /// What the presenter reads.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn notes(&self) -> Vec<String> {
+        let note = (!self.note.is_empty()).then_some(&self.note);
+        note.into_iter().chain(&self.answer).cloned().collect()
     }
 
     pub(crate) fn lines(&self) -> Vec<SlideLine> {
@@ -71,6 +114,41 @@ impl Slide {
             None => SlideLine { text: line.to_string(), is_bullet: false },
         };
         self.text.lines().map(read).collect()
+    }
+}
+
+/// The lines of a text, or of a list of texts, without empty ones and without indentation.
+fn read_lines(source: &str, value: Option<&Value<'_>>, name: &str) -> Result<Vec<String>, Remark> {
+    let mut lines = Vec::new();
+    for item in items(value) {
+        let typed = read_text(source, Some(item), name)?;
+        lines.extend(typed.lines().map(str::trim).filter(|line| !line.is_empty()).map(String::from));
+    }
+    Ok(lines)
+}
+
+// Earlier releases ignored `diagram` and `answer` with a warning. Their lectures must still open, whatever the values.
+
+fn read_diagram(value: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Option<SlideDiagram> {
+    let typed = value.get_ref().as_str().unwrap_or_default().trim();
+    if let Some((_, diagram)) = DIAGRAMS.iter().find(|(name, _)| name.eq_ignore_ascii_case(typed)) {
+        return Some(*diagram);
+    }
+    let expected = list_expected(typed, &DIAGRAMS.map(|(name, _)| name));
+    warnings.push((
+        value.span(),
+        format!("`diagram` in {place} must name one built-in diagram, and is ignored: {expected}"),
+    ));
+    None
+}
+
+fn read_answer(source: &str, value: &Value<'_>, place: &str, warnings: &mut Vec<Remark>) -> Option<String> {
+    match read_lines(source, Some(value), &format!("`answer` in {place} is ignored: it")) {
+        Ok(lines) => (!lines.is_empty()).then(|| lines.join("\n")),
+        Err(warning) => {
+            warnings.push(warning);
+            None
+        }
     }
 }
 
@@ -105,6 +183,7 @@ mod tests {
     #[test]
     fn a_list_of_lines_is_the_same_as_one_text() {
         assert_eq!(read("slide = ['One', '- two']"), read("slide = \"One\\n- two\""));
+        assert_eq!(read("slide = ''\nanswer = ['One', 'Two']").0.answer.as_deref(), Some("One\nTwo"));
     }
 
     #[test]
@@ -116,6 +195,29 @@ mod tests {
             let (slide, warnings) = slide_of(limit + 1);
             assert_eq!(slide.text, unit.repeat(limit + 1).trim());
             assert!(matches!(&warnings[..], [only] if only.contains("at most 12 lines and 800 characters")));
+        }
+    }
+
+    #[test]
+    fn a_diagram_needs_no_text_and_its_name_may_have_any_case() {
+        let (slide, warnings) = read("diagram = ' RPCs'");
+        assert_eq!((&*slide.text, slide.diagram, warnings), ("", Some(SlideDiagram::Rpcs), vec![]));
+    }
+
+    #[test]
+    fn a_wrong_diagram_or_answer_leaves_the_rest_of_the_slide() {
+        let ignored =
+            "`diagram` in part 1 must name one built-in diagram, and is ignored: expected roles, rpcs, majorities";
+        for (key, warning) in [
+            ("diagram = 'role'", format!("{ignored}. Did you mean `roles`?")),
+            ("diagram = 'photo.png'", format!("{ignored}.")),
+            ("diagram = ['roles', 'rpcs']", format!("{ignored}.")),
+            (
+                "answer = { a = 1 }",
+                "`answer` in part 1 is ignored: it must be a string in quotation marks.".to_string(),
+            ),
+        ] {
+            assert_eq!(read(&format!("slide = 'One'\n{key}")), (read("slide = 'One'").0, vec![warning]));
         }
     }
 

@@ -1,8 +1,8 @@
 // The page of a participant: it asks for a code, follows the room, and lets its user answer, write and play a node.
 //
 // A phone has no simulation, because a whole class loads this page at once over one network. It gets finished scenes
-// from the room server and draws them with the stage (room-stage.js). The page of a team and the translations load only
-// where they are needed.
+// from the room server and draws them with the stage (room-stage.js). The page of a team, the diagrams of slides and the
+// translations load only where they are needed.
 //
 // Every change, from the room server or from the user, ends in `update`, which draws the whole page from the
 // connection's state. phone-poll.js and phone-write.js keep only what the room server does not know yet, such as an
@@ -45,6 +45,8 @@ let language = ENGLISH;
 let stage;
 /** @type {typeof import('./team.js').teamTemplate | 'loading' | 'failed' | undefined} */
 let teamTemplate;
+/** @type {typeof import('../../teaching/diagrams/diagrams.js').diagramHtml | 'loading' | 'failed' | undefined} */
+let diagramHtml;
 
 const connection = code ? new Connection({ code, as: 'participant', onChange: update }) : undefined;
 const poll = connection && new PhonePoll(connection, update);
@@ -108,6 +110,19 @@ const reloadButton = () =>
     ${phoneTexts(language.tag).reload}
   </button>`;
 
+/**
+ * The text of a slide doesn't wait for its diagram.
+ *
+ * @param {Room} room
+ * @param {NonNullable<Room['slide']>} lines
+ */
+function slidePage(room, lines) {
+  const diagram = typeof diagramHtml === 'function' ? diagramHtml(room.diagram, language.tag) : '';
+  const isMissing = room.diagram && diagramHtml === 'failed';
+  return html`${slideTemplate({ title: room.parts[room.part].title, lines, diagram }, language)}
+  ${isMissing ? cover(phoneTexts(language.tag).notLoaded, reloadButton()) : nothing}`;
+}
+
 /** What takes the place of the picture, if anything does. */
 function coverTemplate() {
   const texts = phoneTexts(language.tag);
@@ -129,7 +144,7 @@ function coverTemplate() {
         <p class="ok">${texts.joined}</p>`,
     );
   if (room.place === 'end') return cover(translate(room.end || room.title), html`<p>${texts.stay}</p>`);
-  if (room.slide && !room.poll) return slideTemplate(room.parts[room.part].title, room.slide, language);
+  if (room.slide && !room.poll) return slidePage(room, room.slide);
   if (!connection.you?.team || room.poll) return undefined;
   if (teamTemplate === 'failed') return cover(texts.notLoaded, reloadButton());
   return typeof teamTemplate === 'function' ? teamTemplate(connection, language) : cover(language.texts.wait);
@@ -155,11 +170,24 @@ function loadTeamPage() {
     .then(update);
 }
 
+/** Likewise for the diagrams. */
+function loadDiagrams() {
+  diagramHtml = 'loading';
+  import('../../teaching/diagrams/diagrams.js')
+    .then(withTexts)
+    .then(
+      (diagrams) => (diagramHtml = diagrams.diagramHtml),
+      () => (diagramHtml = 'failed'),
+    )
+    .then(update);
+}
+
 function update() {
   // `useLanguage` creates the stage, and then updates.
   if (!stage) return;
   const room = connection?.room;
   if (room?.teams && !teamTemplate) loadTeamPage();
+  if (room?.diagram && !diagramHtml) loadDiagrams();
   if (room) language.loadStories?.(room);
   loadFormerSentences(JSON.stringify([room, connection?.scene?.sentence]))?.then(update);
   poll?.update();

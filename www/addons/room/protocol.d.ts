@@ -334,6 +334,8 @@ export interface Room {
   scene?: number;
   /** The lines of the slide on screen, which has no scene. */
   slide?: Array<SlideLine>;
+  /** The diagram of that slide. */
+  diagram?: SlideDiagram;
   hidden: Hidden;
   /** What the script points at in the scene. This is no part of the scene's message, which is sent only once, because
    * it is missing while it could answer a question. */
@@ -451,6 +453,9 @@ export interface Shipped {
   kind: DefinitionKind;
   title: string;
 }
+
+/** A built-in diagram that a slide can show. */
+export type SlideDiagram = 'roles' | 'rpcs' | 'majorities';
 
 /** A paragraph or a bullet of a slide. */
 export interface SlideLine {

@@ -15,6 +15,7 @@ import { actionsFor, translateAction } from '../../core/model/thing-actions.js';
 import { button, fitSentence, layOutAnswer } from '../../views/story/controls.js';
 import { keyName } from '../../teaching/lecture/actions.js';
 import { pollAnswer } from '../../teaching/lecture/poll.js';
+import { diagramHtml } from '../../teaching/diagrams/diagrams.js';
 import { fitSlide, slideTemplate } from '../../teaching/lecture/slide.js';
 import { TalkWindow } from '../../teaching/lecture/windows.js';
 import { ENGLISH, loadFormerSentences, loadLanguage, plainText } from '../../core/texts/languages.js';
@@ -394,7 +395,9 @@ class RoomScreen {
     const { tally } = this.#connection;
     const { poll, round, failure } = room;
     const openHelp = () => this.#window.run({ local: 'help' });
-    const slide = room.slide && slideTemplate(room.parts[room.part].title, room.slide, language);
+    const diagram = diagramHtml(room.diagram, tag);
+    const slide =
+      room.slide && slideTemplate({ title: room.parts[room.part].title, lines: room.slide, diagram }, language);
     return html`<div class="slide-area" aria-live="polite">${slide}</div>
       ${question ? html`<section class="sentence poll" aria-live="polite">${question}</section>` : nothing}
       ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#connection, language)}</div>` : nothing}

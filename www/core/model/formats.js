@@ -2,7 +2,15 @@
 //
 // Raise a number when an older page would misunderstand the new form, and keep reading all earlier forms.
 
-export const FORMATS = { link: 1, lecture: 1, lectureWithSlides: 2, preference: 1, session: 1, story: 1 };
+export const FORMATS = {
+  link: 1,
+  lecture: 1,
+  lectureWithSlides: 2,
+  lectureWithDiagramsOrAnswers: 3,
+  preference: 1,
+  session: 1,
+  story: 1,
+};
 
 /** Why something of a newer version is refused. The phrases.js of each translation has these sentences. */
 export const NEWER = {

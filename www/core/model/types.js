@@ -17,6 +17,7 @@
 /** @typedef {import('../../../src/wasm/wasm.js').StepParts} StepParts */
 /** @typedef {import('../../../src/wasm/wasm.js').LectureFile} LectureFile */
 /** @typedef {import('../../../src/wasm/wasm.js').PreparedLecture} PreparedLecture */
+/** @typedef {import('../../../src/wasm/wasm.js').SlideDiagram} SlideDiagram */
 /** @typedef {import('../../../src/wasm/wasm.js').SlideLine} SlideLine */
 
 // A run that `raft-playground test` has saved.

@@ -7,6 +7,9 @@ import { createDock } from './dock.js';
 /** @typedef {import('../../shell/embed/raft-playground.js').RaftPlayground} Figure */
 /** @typedef {Pick<typeof import('./texts/en/book.js').texts, 'closeFigure' | 'card'>} Texts */
 
+/** The names in the text, without those in the SVG of a diagram. */
+const NAMES = '.name:not(text)';
+
 const showPictures = () => document.documentElement.classList.remove('has-figures');
 
 /** A hidden picture does not load. It is needed only if its figure fails. */
@@ -130,10 +133,10 @@ export function connectFigures(texts) {
       showPictures();
       continue;
     }
-    const names = /** @type {HTMLElement[]} */ ([...passage.querySelectorAll('.name')]);
+    const names = /** @type {HTMLElement[]} */ ([...passage.querySelectorAll(NAMES)]);
     const light = followFigure(figure.shadowRoot, names);
     const pointerOf = (/** @type {EventTarget | null} */ target) =>
-      target instanceof Element ? target.closest('.name, a[data-scene], .question-card button') : null;
+      target instanceof Element ? target.closest(`${NAMES}, a[data-scene], .question-card button`) : null;
     const point = (/** @type {EventTarget | null} */ target) => {
       const pointer = pointerOf(target);
       light(names.filter((name) => pointer?.contains(name)));

@@ -21,7 +21,7 @@ import { explainTerms } from './terms.js';
  * @param {string} lesson
  */
 function recordProgress(lesson) {
-  const end = document.querySelector('.end');
+  const end = document.querySelector('nav.end');
   if (!end) return;
   const finish = () => saveProgress(lesson, (progress) => ({ ...progress, isDone: true }));
   const observer = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && finish());

@@ -23,5 +23,5 @@ export function addPrintButtons(texts) {
     button.addEventListener('click', () => printPage(hasAnswers));
     place.append(button);
   }
-  document.querySelector('.end')?.after(place);
+  document.querySelector('nav.end')?.after(place);
 }

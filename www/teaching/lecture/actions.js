@@ -18,6 +18,7 @@ const PART_KEYS = '1234567890ABCDEFGHIJKLMNOPQRSTUVWXYZ';
  * @property {'title' | 'part' | 'class' | 'end'} place
  * @property {number} part -1 is the title page, and the number of parts is the end
  * @property {import('../../core/model/types.js').SlideLine[]} [slide] the lines of the slide on screen
+ * @property {import('../../core/model/types.js').SlideDiagram} [diagram] that of the slide on screen
  * @property {{ title: boolean }} hidden whether the part's title could give an answer away to the class
  * @property {boolean} isChanged whether the run has left the lecture
  * @property {boolean} hasQuestion

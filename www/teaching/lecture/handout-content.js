@@ -1,10 +1,12 @@
 // Plays the stories of a lecture out of sight, and collects what its handout can show of each scene.
 
 import { errorMessage } from '../../core/model/errors.js';
+import { shownPosition } from '../../core/model/scene-ids.js';
 import { startSlicing } from '../../core/session/long-run.js';
 import { Session } from '../../core/session/session.js';
 import { basicMarks } from '../../views/stage/legend.js';
 import { hiddenFor } from '../../views/stage/verdicts.js';
+import { knownTotal } from '../../views/story/buttons.js';
 import { Scenes } from '../../views/story/scenes.js';
 import { drawStill } from './handout-picture.js';
 
@@ -14,7 +16,7 @@ import { drawStill } from './handout-picture.js';
 
 /**
  * @typedef {object} HandoutScene
- * @property {number} number from 1
+ * @property {string} number as on the projector, such as `5` or `5a`
  * @property {string} caption translated
  * @property {string[]} notes
  * @property {Question[]} questions those that follow it, in the order in which the lecture asks them
@@ -112,5 +114,6 @@ async function describeCurrentScene(part, scenes, epochWord, language) {
   const pictureWithoutClues = hidden === 'nothing' ? picture : drawStill(scene.frames, { ...how, hidden });
 
   const caption = language.translate(scene.sentence, scene.event);
-  return { number, caption, notes: scene.notes, questions, picture, pictureWithoutClues };
+  const { label } = shownPosition(scenes.names, number, knownTotal(scenes));
+  return { number: label, caption, notes: scene.notes, questions, picture, pictureWithoutClues };
 }

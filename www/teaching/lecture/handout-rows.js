@@ -1,4 +1,4 @@
-// Arranges the scenes of a story on paper. A row is never split between pages.
+// Arranges a handout on paper: the scenes of a story in rows, and rows and slides in groups that share a page.
 
 /** @import { HandoutScene } from './handout-content.js' */
 
@@ -41,4 +41,28 @@ export function arrangeRows(scenes, { hasAnswers }) {
     });
   }
   return rows;
+}
+
+/**
+ * Groups the blocks of a handout, which are its rows and slides. The browser never splits a group between pages.
+ *
+ * A page that ends early would often hold just the one block that the page before had no room for. So the last two
+ * blocks before each deliberate break and before the end stay together, like the last two lines of a paragraph. A
+ * single block between two breaks `isAlone` on its page, and can be drawn larger. This works for any paper size.
+ *
+ * @template {{ startsPage?: boolean }} Block
+ * @param {Block[]} blocks
+ * @returns {{ blocks: Block[], isAlone: boolean }[]}
+ */
+export function groupBlocks(blocks) {
+  /** @type {{ blocks: Block[], isAlone: boolean }[]} */
+  const groups = [];
+  for (const [at, block] of blocks.entries()) {
+    const isLast = at === blocks.length - 1;
+    const precedesBreak = blocks[at + 1]?.startsPage ?? false;
+    const previous = block.startsPage ? undefined : groups.at(-1);
+    if (previous && (precedesBreak || isLast)) previous.blocks.push(block);
+    else groups.push({ blocks: [block], isAlone: precedesBreak });
+  }
+  return groups;
 }

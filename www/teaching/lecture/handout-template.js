@@ -3,7 +3,8 @@
 import { html, nothing } from 'lit-html';
 import { legendPicture } from '../../views/stage/legend.js';
 import { takesOneChoice } from '../../views/story/quiz.js';
-import { arrangeRows } from './handout-rows.js';
+import { diagramHtml } from '../diagrams/diagrams.js';
+import { arrangeRows, groupBlocks } from './handout-rows.js';
 import { withInlineCode } from './inline-code.js';
 import { answerTemplate, choicesTemplate, pollOf, questionText } from './poll.js';
 import { slideTemplate } from './slide.js';
@@ -18,6 +19,8 @@ import { lectureTexts } from './texts/lecture.js';
 /** @typedef {{ hasNotes: boolean, hasAnswers: boolean }} HandoutOptions */
 /** @typedef {HandoutOptions & { language: import('../../core/texts/languages.js').Language }} Edition */
 
+/** @typedef {{ content: unknown, startsPart?: boolean, startsPage?: boolean }} Block a slide, a row or a question */
+
 /** @param {string} text */
 const label = (text) => html`<p class="handout-label">${text}</p>`;
 
@@ -31,19 +34,31 @@ export function handoutTemplate({ title, subtitle, end, parts }, stories, editio
   const words = handoutTexts(tag);
   const contents = words.contents(edition);
   const isComplete = parts.every((part, at) => part.slide || stories[at]);
-  const partTemplate = (/** @type {LoadedPart} */ part, /** @type {number} */ at) =>
-    html`<section>
-      ${part.slide ? slidePart(part, at + 1, edition) : storyPart(part, at + 1, stories[at], edition)}
-      ${closingQuestions(part, edition)}
-    </section>`;
+  const blocks = parts.flatMap((part, at) => [
+    ...(part.slide ? [slideBlock(part, at + 1, edition)] : storyBlocks(part, at + 1, stories[at], edition)),
+    ...closingQuestions(part, edition),
+  ]);
+  const groups = groupBlocks(blocks);
+  // The closing words stay with the last group, so that they never get a page of their own.
+  const footer = html`<footer>${translate(end)}</footer>`;
+  const breakHint = label(words.continuesOnNextPage);
+  const groupTemplate = (/** @type {typeof groups[number]} */ { blocks, isAlone }, /** @type {number} */ at) => {
+    const next = groups[at + 1];
+    return html`<div class="handout-group ${blocks[0].startsPage ? 'starts-page' : ''} ${isAlone ? 'is-alone' : ''}">
+      ${blocks.map(blockTemplate)} ${next?.blocks[0].startsPage ? breakHint : nothing} ${next ? nothing : footer}
+    </div>`;
+  };
   return html`<header>
       <h1>${translate(title)}</h1>
       <p>${translate(subtitle)}</p>
       ${contents ? label(contents) : nothing} ${isComplete ? nothing : html`<p class="error">${words.incomplete}</p>`}
     </header>
-    ${legendTemplate(stories)} ${parts.map(partTemplate)}
-    <footer>${translate(end)}</footer>`;
+    ${legendTemplate(stories)} ${groups.map(groupTemplate)}`;
 }
+
+/** @param {Block} block */
+const blockTemplate = ({ content, startsPart }) =>
+  html`<div class="handout-block ${startsPart ? 'starts-part' : ''}">${content}</div>`;
 
 /**
  * The basic marks. If the stories differ in their protocol, the first one with the most marks lends its words.
@@ -68,12 +83,30 @@ function legendTemplate(stories) {
  * @param {LoadedPart} part
  * @param {number} number
  * @param {Edition} edition
+ * @returns {Block}
  */
-function slidePart({ title, slide = [], note }, number, edition) {
+function slideBlock({ title, slide: lines = [], diagram, note, answer }, number, edition) {
   const { language } = edition;
-  return html`<div class="handout-block">
-    ${label(handoutTexts(language.tag).part(number))} ${slideTemplate(title, slide, language)}
-    ${notesTemplate(note ? [note] : [], edition)}
+  const words = handoutTexts(language.tag);
+  const slide = { title, lines, diagram: diagramHtml(diagram, language.tag) };
+  const content = [
+    label(words.part(number)),
+    slideTemplate(slide, language),
+    answer && edition.hasAnswers ? slideAnswerTemplate(answer, language) : nothing,
+    notesTemplate(note ? [note] : [], edition),
+  ];
+  return { content, startsPart: true };
+}
+
+/**
+ * @param {string} answer
+ * @param {Edition['language']} language
+ */
+function slideAnswerTemplate(answer, { tag, translate }) {
+  const paragraphs = translate(answer).split(/\n+/);
+  return html`<div class="handout-question handout-answer">
+    <h3>${handoutTexts(tag).answer}</h3>
+    ${paragraphs.map((text) => html`<p>${withInlineCode(text)}</p>`)}
   </div>`;
 }
 
@@ -82,13 +115,14 @@ function slidePart({ title, slide = [], note }, number, edition) {
  * @param {number} number
  * @param {HandoutStory | undefined} story undefined if it has not been played yet
  * @param {Edition} edition
+ * @returns {Block[]}
  */
-function storyPart(part, number, story, edition) {
+function storyBlocks(part, number, story, edition) {
   const { tag, translate } = edition.language;
   const words = handoutTexts(tag);
   const error = story?.error ? html`<p class="error">${withInlineCode(translate(story.error))}</p>` : nothing;
   const rows = arrangeRows(story?.scenes ?? [], edition);
-  if (rows.length === 0) return html`<div class="handout-block">${label(words.part(number))} ${error}</div>`;
+  if (rows.length === 0) return [{ content: [label(words.part(number)), error], startsPart: true }];
 
   const titleRow = rows.find((row) => row.mayShowTitle);
   const headingOf = (/** @type {Row} */ row) => [
@@ -96,13 +130,17 @@ function storyPart(part, number, story, edition) {
     row.startsPage ? label(words.continued(number)) : nothing,
     row === titleRow ? html`<h2>${translate(part.title)}</h2>` : nothing,
   ];
+  const ending = [error, story?.isShortened ? label(words.shortened) : nothing];
   // The heading is inside a row's block, because not every browser can keep it with the next element.
-  const rowTemplate = (/** @type {Row} */ row) =>
-    html`<div class="handout-block ${row.startsPage ? 'starts-page' : ''}">
-      ${headingOf(row)}
-      <div class="handout-row">${row.scenes.map((scene) => sceneTemplate(scene, edition))}</div>
-    </div>`;
-  return [rows.map(rowTemplate), error, story?.isShortened ? label(words.shortened) : nothing];
+  return rows.map((row) => ({
+    content: [
+      headingOf(row),
+      html`<div class="handout-row">${row.scenes.map((scene) => sceneTemplate(scene, edition))}</div>`,
+      row === rows.at(-1) ? ending : nothing,
+    ],
+    startsPart: row === rows[0],
+    startsPage: row.startsPage,
+  }));
 }
 
 /**
@@ -127,11 +165,12 @@ function sceneTemplate({ number, caption, notes, questions, picture, pictureWith
  *
  * @param {LoadedPart} part
  * @param {Edition} edition
+ * @returns {Block[]}
  */
 function closingQuestions({ questions = [] }, edition) {
   return questions
     .filter(({ after }) => after === 0)
-    .map((question) => html`<div class="handout-block">${questionTemplate(question, edition)}</div>`);
+    .map((question) => ({ content: questionTemplate(question, edition) }));
 }
 
 /**

@@ -77,9 +77,16 @@ function idsLine(name, ids) {
  *
  * @param {NonNullable<Part['slide']>} slide
  */
-function slideLines({ text, note }) {
+function slideLines({ text, note, diagram, answer }) {
   const lines = text.split('\n').map((line) => `  ${tomlText(line)},`);
-  return ['slide = [', ...lines, ']', ...textLine('note', note || undefined)];
+  return [
+    'slide = [',
+    ...lines,
+    ']',
+    ...textLine('diagram', diagram),
+    ...textLine('note', note || undefined),
+    ...textLine('answer', answer),
+  ];
 }
 
 /** @param {Part} part */
@@ -99,12 +106,21 @@ function partLines({ scenario, text, title, slide, skip, skip_questions: removed
   ];
 }
 
+/**
+ * A file gets the oldest format that it needs, so that older releases can open it.
+ *
+ * @param {Part[]} parts
+ */
+function oldestFormat(parts) {
+  const slides = parts.flatMap(({ slide }) => slide ?? []);
+  if (slides.some(({ diagram, answer }) => diagram || answer)) return FORMATS.lectureWithDiagramsOrAnswers;
+  return slides.length > 0 ? FORMATS.lectureWithSlides : FORMATS.lecture;
+}
+
 /** @param {LectureFile} lecture */
 export function writeLecture({ title, subtitle, end, part }) {
   const texts = Object.entries({ title, subtitle, end }).flatMap(([name, text]) => textLine(name, text));
-  // Older pages cannot show slides, but they still open every other lecture.
-  const format = part.some(({ slide }) => slide) ? FORMATS.lectureWithSlides : FORMATS.lecture;
-  return [`format = ${format}`, ...texts, ...part.flatMap(partLines), ''].join('\n');
+  return [`format = ${oldestFormat(part)}`, ...texts, ...part.flatMap(partLines), ''].join('\n');
 }
 
 /**

@@ -276,12 +276,12 @@ export class Lecture {
     if (!this.#place) return undefined;
     const { lecture, part } = this.#place;
     const page = part < 0 ? 'title' : 'end';
-    const slide = this.#part?.slide;
+    const { slide, diagram } = this.#part ?? {};
     const place = this.isPage && !slide ? page : 'part';
     const isChanged = this.isInterrupted;
     const hasQuestion = this.question !== undefined;
     const hidden = { title: this.#hidesTitle };
-    return { ...lecture, place, part, slide, hidden, isChanged, hasQuestion, poll: pollOn(this.#stage) };
+    return { ...lecture, place, part, slide, diagram, hidden, isChanged, hasQuestion, poll: pollOn(this.#stage) };
   }
 
   /** @param {import('./actions.js').TalkCommand} command */

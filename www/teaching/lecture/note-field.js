@@ -14,13 +14,20 @@ function updateHiddenCopy(event) {
   field.parentElement?.setAttribute('data-text', field.value);
 }
 
-/** @param {{ label: string, text: string, onChange: (event: Event) => unknown, isDisabled?: boolean }} field */
-export function noteField({ label, text, onChange, isDisabled = false }) {
+/**
+ * @param {object} field
+ * @param {string} field.label
+ * @param {string} field.text
+ * @param {(event: Event) => unknown} field.onChange
+ * @param {string} [field.placeholder]
+ * @param {boolean} [field.isDisabled]
+ */
+export function noteField({ label, text, onChange, placeholder = words.note, isDisabled = false }) {
   return html`<div class="note-field" data-text=${live(text)}>
     <textarea
       rows="1"
       aria-label=${label}
-      placeholder=${words.note}
+      placeholder=${placeholder}
       .value=${live(text)}
       ?disabled=${isDisabled}
       @input=${updateHiddenCopy}

@@ -7,6 +7,7 @@ import { html, render } from 'lit-html';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { LECTURES } from '../../core/model/lectures.js';
 import { button } from '../../views/story/controls.js';
+import { diagramHtml } from '../diagrams/diagrams.js';
 import { handoutTexts } from './texts/handout.js';
 import { lectureTexts } from './texts/lecture.js';
 import { pageTexts } from '../../core/texts/page.js';
@@ -56,6 +57,7 @@ export const fetchLecture = async (name) => (await fetchShipped(`../lectures/${n
 /** A window that shows a lecture without a room. */
 class LectureWindow {
   #page;
+  #app;
   #isPresenter;
   /** The title page, or the last one. */
   #card = document.createElement('div');
@@ -74,6 +76,7 @@ class LectureWindow {
    * @param {{ id: string, isPresenter: boolean }} options windows with the same ID show the same lecture
    */
   constructor(app, stage, page, { id, isPresenter }) {
+    this.#app = app;
     this.#page = page;
     this.#language = stage.language;
     this.#stage = stage;
@@ -157,8 +160,8 @@ class LectureWindow {
   get #notes() {
     const { lecture, place, scenes, isPage } = this.lecture;
     if (!isPage) return scenes.current?.notes ?? [];
-    const note = lecture?.parts[place?.part ?? -1]?.note;
-    return note ? [note] : [];
+    const slide = lecture?.parts[place?.part ?? -1];
+    return [slide?.note ?? '', slide?.answer ?? ''].filter((text) => text !== '');
   }
 
   /** The presenter's window has no bar, so it needs these as buttons of its own. */
@@ -215,9 +218,9 @@ class LectureWindow {
   #slideTemplate(talk) {
     if (!talk.slide) return '';
     const language = this.#language;
-    return html`<div class="slide-area" aria-live="polite">
-        ${slideTemplate(talk.parts[talk.part].title, talk.slide, language)}
-      </div>
+    const { title } = talk.parts[talk.part];
+    const slide = { title, lines: talk.slide, diagram: diagramHtml(talk.diagram, language.tag) };
+    return html`<div class="slide-area" aria-live="polite">${slideTemplate(slide, language)}</div>
       <footer>
         <span>${partText(talk, language)}</span>
         ${button(language.texts.back, () => this.#stage.navigation.back())}
@@ -255,6 +258,7 @@ class LectureWindow {
     return html`<div class="lecture-buttons" data-for=${card}>
       <button type="button" @click=${step}>${isTitle ? start : texts.back}</button>
       <button type="button" @click=${() => this.#openHandoutDialog()}>${handoutTexts(tag).open}</button>
+      ${isTitle ? button(pageTexts(tag).editLecture, () => this.#app.show('edit-lecture')) : ''}
       <a href=${pageUrl().href}>${pageTexts(tag).home}</a>
       ${isTitle ? '' : html`<a href=${placeOf('learn')}>${learn}</a>`} ${this.#linksToOthers()}
       ${isTitle ? html`<span>${keys}</span>` : ''}

@@ -1,4 +1,5 @@
-// A slide of a lecture: a title and a few lines. The projector and the phones draw it alike, with a room or without.
+// A slide of a lecture: a title, a few lines and perhaps a diagram. The projector and the phones draw it alike, with a
+// room or without.
 
 import { html, nothing } from 'lit-html';
 import { withInlineCode } from './inline-code.js';
@@ -25,11 +26,13 @@ function groupBullets(lines) {
 }
 
 /**
- * @param {string} title
- * @param {SlideLine[]} lines
+ * @param {object} slide
+ * @param {string} slide.title
+ * @param {SlideLine[]} slide.lines
+ * @param {string} slide.diagram the result of `diagramHtml`, which is not imported here because a phone loads it late
  * @param {import('../../core/texts/languages.js').Language} language translates the slides of the shipped lectures
  */
-export function slideTemplate(title, lines, { translate }) {
+export function slideTemplate({ title, lines, diagram }, { translate }) {
   const words = (/** @type {string} */ text) => withInlineCode(translate(text));
   const groupTemplate = (/** @type {SlideLine[]} */ group) => {
     if (!group[0].is_bullet) return html`<p>${words(group[0].text)}</p>`;
@@ -37,8 +40,11 @@ export function slideTemplate(title, lines, { translate }) {
       ${group.map(({ text }) => html`<li>${words(text)}</li>`)}
     </ul>`;
   };
-  return html`<article class="slide">
-    ${title ? html`<h2>${words(title)}</h2>` : nothing} ${groupBullets(lines).map(groupTemplate)}
+  const layoutWithDiagram = lines.length > 0 ? 'columns' : 'diagram';
+  return html`<article class="slide" data-layout=${diagram ? layoutWithDiagram : nothing}>
+    ${title ? html`<h2>${words(title)}</h2>` : nothing}
+    ${lines.length > 0 ? html`<div class="slide-lines">${groupBullets(lines).map(groupTemplate)}</div>` : nothing}
+    ${diagram ? html`<div class="slide-picture" .innerHTML=${diagram}></div>` : nothing}
   </article>`;
 }
 

@@ -210,7 +210,7 @@ impl RoomThread {
             is_tally_old: false,
         };
         if origin == Origin::New {
-            thread.store.save_room(&thread.code, &thread.saved, thread.saved.has_slides())?;
+            thread.store.save_room(&thread.code, &thread.saved, thread.saved.oldest_format())?;
         }
         thread.publish();
         Ok(thread)
@@ -297,7 +297,7 @@ impl RoomThread {
             return Ok(());
         }
         let saved = self.room.saved();
-        if let Err(why) = self.store.save_room(&self.code, &saved, saved.has_slides()) {
+        if let Err(why) = self.store.save_room(&self.code, &saved, saved.oldest_format()) {
             self.overview.warn(self.save_warning.get_or_insert_with(|| why.clone()));
             return Err(why);
         }

@@ -139,7 +139,7 @@ fn a_room_that_cannot_be_restored_is_left_out_and_keeps_its_file() {
     let mut saved =
         json!(Room::new("KQ7M", "a", Definitions::default().program("partition", None).unwrap()).unwrap().saved());
     saved["program"]["parts"][0]["text"] = "script = 'explode n1'".into();
-    Rooms::open(folder.path()).unwrap().0.store.save_room("KQ7M", &saved, false).unwrap();
+    Rooms::open(folder.path()).unwrap().0.store.save_room("KQ7M", &saved, 1).unwrap();
     let (rooms, _) = Rooms::open(folder.path()).unwrap();
     let overview = rooms.overview.subscribe().borrow().messages[0].clone().unwrap();
     assert!(rooms.find("KQ7M").is_err() && overview.to_text().unwrap().contains("skipped room KQ7M"), "{overview:?}");

@@ -96,6 +96,18 @@ fn a_slide_is_one_step_in_both_directions_and_has_no_run() {
 }
 
 #[test]
+fn the_class_gets_the_diagram_of_a_slide_and_only_the_presenter_its_answer() {
+    let lecture = format!("{SLIDE}diagram = 'roles'\nanswer = 'Never two.'\n");
+    let room = restarted(&presenting(&lecture));
+    assert_eq!(room.public()["diagram"], "roles");
+    assert_eq!(room.notes()["notes"], json!(["Slowly.", "Never two."]));
+    assert!(!room.public().to_string().contains("Never two."));
+    for (old, new) in [("roles", "rpcs"), ("Never", "Not")] {
+        assert_ne!(id(&lecture), id(&lecture.replace(old, new)));
+    }
+}
+
+#[test]
 fn the_question_of_a_slide_has_a_page_of_its_own() {
     let mut room = presenting(&format!("{SLIDE}{QUESTION}"));
     assert_eq!(hidden_after(&mut room, "ask next next"), ["title", "title", ""]);

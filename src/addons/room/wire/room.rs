@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::commands::SavedRun;
 use super::teams::{Round, Team, TeamTally};
-use crate::story::lecture::SlideLine;
+use crate::story::lecture::{SlideDiagram, SlideLine};
 
 /// What never changes. It comes once, before the first `Room`.
 #[derive(Serialize)]
@@ -64,6 +64,9 @@ pub(crate) struct Room {
     /// The lines of the slide on screen, which has no scene.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub slide: Option<Vec<SlideLine>>,
+    /// The diagram of that slide.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub diagram: Option<SlideDiagram>,
     pub hidden: Hidden,
     /// What the script points at in the scene. This is no part of the scene's message, which is sent only once, because
     /// it is missing while it could answer a question.

@@ -298,7 +298,8 @@ test('the projector and a phone show a slide, and hide verdicts until the answer
   hall: { server, site },
   openPhone,
 }) => {
-  const text = '[[part]]\ntitle = "Terms"\nslide = "- <b>One</b> `leader`"\n[[part]]\nscenario = "election"';
+  const slide = '[[part]]\ntitle = "Terms"\nslide = "- <b>One</b> `leader`"\ndiagram = "roles"';
+  const text = `${slide}\n[[part]]\nscenario = "election"`;
   const overview = await server.presenter();
   await overview.send({ do: 'apply', files: [{ name: 'talk', text }] });
   const { code } = await overview.send({ do: 'start', definition: 'talk' });
@@ -313,7 +314,12 @@ test('the projector and a phone show a slide, and hide verdicts until the answer
   await projector.goto(`${site}room/screen.html?code=${code}`);
   await phone.goto(phone.network.site + code);
   for (const page of pages) {
-    await expect(page.locator('.slide :is(h2, li, code)')).toHaveText(['Terms', '<b>One</b> leader', 'leader']);
+    await expect(page.locator('.slide h2, .slide-lines :is(li, code)')).toHaveText([
+      'Terms',
+      '<b>One</b> leader',
+      'leader',
+    ]);
+    await expect(page.getByRole('figure', { name: 'The three roles' })).toBeInViewport({ ratio: 1 });
     await expectAccessible(page);
   }
 

@@ -29,9 +29,10 @@ use crate::host::private_files::{self as files, Lock};
 pub(in crate::addons::room) use announcement::{Address, Announcement};
 
 /// Raise it when an older room server would misunderstand a file, and keep reading all earlier ones.
-const FORMAT: u64 = 2;
-/// Format 2 adds slides. A file without any keeps this one, so that an older room server still opens it.
-const FORMAT_WITHOUT_SLIDES: u64 = 1;
+///
+/// Format 2 adds slides, and format 3 their diagrams and answers. A file gets the oldest format that it needs, so that
+/// an older room server can open it.
+const FORMAT: u64 = 3;
 pub(in crate::addons::room) const KEY_FILE: &str = "presenter.key";
 const DEFINITIONS_FILE: &str = "definitions.json";
 const ROOMS: &str = "rooms";
@@ -134,7 +135,7 @@ impl Store {
 
     /// When this returns, the definitions are on disk. After an error, the old or the new ones are, whole.
     pub(in crate::addons::room) fn save_definitions(&self, definitions: &Definitions) -> Result<(), String> {
-        save(&self.folder.join(DEFINITIONS_FILE), definitions, definitions.has_slides())
+        save(&self.folder.join(DEFINITIONS_FILE), definitions, definitions.oldest_format())
     }
 
     /// As [`Store::save_definitions`].
@@ -142,9 +143,9 @@ impl Store {
         &self,
         code: &str,
         room: &impl Serialize,
-        has_slides: bool,
+        format: u64,
     ) -> Result<(), String> {
-        save(&self.room_file(code), room, has_slides)
+        save(&self.room_file(code), room, format)
     }
 
     pub(in crate::addons::room) fn remove_room(&self, code: &str) -> Result<(), String> {
@@ -226,8 +227,7 @@ fn left_out(code: &str, why: &str) -> String {
     format!("skipped room {code} and left its file unchanged: {why}")
 }
 
-fn save(path: &Path, state: &impl Serialize, has_slides: bool) -> Result<(), String> {
-    let format = if has_slides { FORMAT } else { FORMAT_WITHOUT_SLIDES };
+fn save(path: &Path, state: &impl Serialize, format: u64) -> Result<(), String> {
     let state = &serde_json::value::to_raw_value(state).expect("the state is plain data");
     let stored = Stored { format, sha256: &checksum(&format!("{format} {state}")), state };
     write(path, &serde_json::to_vec(&stored).expect("the state is plain data"))

@@ -19,7 +19,7 @@ fn filled() -> (TempDir, String) {
     let (definitions, _) = loaded.definitions.apply(&[File { name: "mine".into(), text: "seed = 2".into() }]).unwrap();
     store.save_definitions(&definitions).unwrap();
     for (code, room) in [("BBBB", "old"), ("BBBB", "second"), ("AAAA", "first"), ("CCCC", "gone")] {
-        store.save_room(code, &room, false).unwrap();
+        store.save_room(code, &room, 1).unwrap();
     }
     store.remove_room("CCCC").unwrap();
     (folder, loaded.key)
@@ -97,26 +97,28 @@ fn a_damaged_format_number_is_no_newer_format() {
 }
 
 #[test]
-fn only_a_file_with_slides_gets_their_format() {
+fn a_file_gets_the_oldest_format_that_its_slides_need() {
     let (folder, _) = filled();
     let stored_format = || {
         let text = fs::read_to_string(folder.path().join(DEFINITIONS_FILE)).unwrap();
         serde_json::from_str::<Stored<'_>>(&text).unwrap().format
     };
     assert_eq!(stored_format(), 1);
-    let (store, loaded) = open(folder.path()).unwrap();
-    let talk = File { name: "talk".into(), text: "[[part]]\nslide = 'Hello.'".into() };
-    let (definitions, _) = loaded.definitions.apply(&[talk]).unwrap();
-    store.save_definitions(&definitions).unwrap();
-    assert_eq!(stored_format(), 2);
-    drop(store);
-    let (_, loaded) = open(folder.path()).unwrap();
-    assert_eq!(loaded.definitions.program("talk", None), definitions.program("talk", None));
+    for (keys, format) in [("", 2), ("diagram = 'roles'\nanswer = 'Yes.'", 3)] {
+        let (store, loaded) = open(folder.path()).unwrap();
+        let talk = File { name: "talk".into(), text: format!("[[part]]\nslide = 'Hello.'\n{keys}") };
+        let (definitions, _) = loaded.definitions.apply(&[talk]).unwrap();
+        store.save_definitions(&definitions).unwrap();
+        assert_eq!(stored_format(), format);
+        drop(store);
+        let (_, loaded) = open(folder.path()).unwrap();
+        assert_eq!(loaded.definitions.program("talk", None), definitions.program("talk", None));
+    }
 }
 
 #[test]
 fn a_whole_file_of_another_version_stays_where_it_is() {
-    for (format, why) in [(1, "invalid type"), (3, "it has format 3")] {
+    for (format, why) in [(1, "invalid type"), (4, "it has format 4")] {
         let (folder, key) = filled();
         let text = format!(r#"{{"format":{format},"sha256":"{}","state":7}}"#, checksum(&format!("{format} 7")));
         fs::write(folder.path().join("rooms/AAAA.json"), &text).unwrap();

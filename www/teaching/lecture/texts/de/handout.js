@@ -20,7 +20,9 @@ export const texts = {
   },
   part: (number) => `Teil ${number}`,
   continued: (number) => `Teil ${number}, Fortsetzung`,
-  afterScene: (number) => `Frage nach Szene ${number}`,
+  continuesOnNextPage: 'Entscheide dich für eine Antwort, bevor du auf der nächsten Seite weiterliest.',
+  afterScene: (scene) => `Frage nach Szene ${scene}`,
+  answer: 'Antwort',
   incomplete: 'Einige Szenen waren noch nicht gezeichnet und fehlen. Brich ab und drucke in ein paar Sekunden erneut.',
   shortened: 'Der Lauf geht nach diesen Szenen weiter.',
 };

@@ -57,6 +57,10 @@ export const texts = {
   slideText: 'Text of this slide. Begin a line with “- ” for a bullet, and put `code` between backticks.',
   slideTooLong: (/** @type {{ lines: number, characters: number }} */ { lines, characters }) =>
     `This may be too small to read. Split it into slides of at most ${lines} lines and ${characters} characters.`,
+  diagram: 'Diagram',
+  noDiagram: 'None',
+  slideAnswer: 'Answer',
+  slideAnswerHint: 'Answer, if the slide asks something. It appears in your notes and in handouts with answers.',
   exampleSlide: { title: 'A new slide', text: 'A line of text\n- A bullet with `code`' },
   addStory: 'Add a story',
   add: 'Add',

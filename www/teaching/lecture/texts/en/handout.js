@@ -19,7 +19,9 @@ export const texts = {
   },
   part: (/** @type {number} */ number) => `Part ${number}`,
   continued: (/** @type {number} */ number) => `Part ${number}, continued`,
-  afterScene: (/** @type {number} */ number) => `Question after scene ${number}`,
+  continuesOnNextPage: 'Decide on your answer before you read the next page.',
+  afterScene: (/** @type {string} */ scene) => `Question after scene ${scene}`,
+  answer: 'Answer',
   incomplete: 'Some scenes were still being drawn and are missing. Cancel, and print again in a few seconds.',
   shortened: 'The run continues beyond these scenes.',
 };
