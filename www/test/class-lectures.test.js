@@ -66,10 +66,11 @@ for (const name of ['how_raft_works', 'building_on_raft']) {
     assert.ok(Math.max(...gaps) < 15, `minutes between questions: ${gaps}`);
   });
 
-  test(`${name} poses two experiments, with the manual's clicks and captions`, () => {
+  test(`${name} poses and answers two experiments, with the manual's clicks and captions`, () => {
     const experiments = parts.filter(({ title }) => title.startsWith(EXPERIMENT));
     assert.equal(experiments.length, 2);
-    for (const { title, note } of experiments) {
+    for (const { title, note, answer } of experiments) {
+      assert.ok(answer, `${title} has no answer`);
       const instructions = instructionsFor(title.replace(EXPERIMENT, ''));
       const steps = note.match(/^\d\. .*/gm).join(' ');
       const clicks = [...instructions.matchAll(/\*(.+?)\*/g)].map(([, label]) => label.replace(/[()]/g, '\\$&'));
