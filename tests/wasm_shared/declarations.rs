@@ -266,7 +266,8 @@ fn check_stories(declarations: &mut Declarations) {
     let outline = read_outline(story).unwrap_or_else(|_| panic!("read_outline() failed"));
     declarations.check(&outline.into(), "Outline", "read_outline()");
     let text = "title = 'Talk'\n[[part]]\nscenario = 'election'\nskip = [2]\nsay = { 1 = 'Hello.' }\n\
-        question = { text = 'Who?', choices = ['n1', 'n2'], right = 'A' }\n[[part]]\nslide = '- A bullet.'";
+        question = { text = 'Who?', choices = ['n1', 'n2'], right = 'A' }\n[[part]]\nslide = '- A bullet.'\n\
+        diagram = 'roles'\nanswer = 'Yes.'";
     let stories = vec![story.into(), String::new()];
     let lecture = prepare_lecture(text, stories).unwrap_or_else(|_| panic!("prepare_lecture() failed"));
     declarations.check(&lecture.into(), "PreparedLecture", "prepare_lecture()");
