@@ -330,6 +330,7 @@ test('a slide is written in the editor, fits the projector, and asks its questio
   await page.keyboard.type('Terms');
   const part = dialog.locator('details[open]');
   await part.getByLabel('Text of this slide').fill(`<b>One</b> \`leader\`\n${'- A bullet\n'.repeat(11)}`);
+  await page.keyboard.press('Tab');
   await part.getByLabel('Diagram').selectOption('majorities');
   await part.getByLabel('Note for you').fill('Slowly.');
   await part.getByRole('button', { name: 'Add the question' }).click();
