@@ -15,10 +15,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 use toml::de::DeTable;
 
 use super::wire::{self, Applied, DefinitionKind as Kind, File, RoomState, Shipped, Source};
+use crate::host::net::sha256_hex;
 use crate::playground::settings::TomlString;
 use crate::scenario::{self, FORMAT, Run, Scenario, ScenarioError, ScriptAction};
 use crate::sim::{unquote, without_comment};
@@ -632,7 +632,7 @@ impl Program {
                 head.into_iter().chain(self.parts.iter().map(part)).collect()
             }
         };
-        format!("{:x}", Sha256::digest(canonical))
+        sha256_hex(&canonical)
     }
 }
 

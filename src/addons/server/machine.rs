@@ -7,7 +7,6 @@ use std::cmp::Ordering;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use postcard::ser_flavors::Size;
 use serde::{Deserialize, Serialize};
 
 use super::{ClientResult, IfExists, RequestError, WITH_ID};
@@ -207,7 +206,7 @@ impl Machine {
         let outcomes: Vec<_> = self.outcomes.iter().flat_map(|shard| shard.iter()).collect();
         let state = (self.writes_with_id, pairs, outcomes);
         // Measure first and encode in place. Growing a vector and copying it would take three times the memory.
-        let size = postcard::serialize_with_flavor(&state, Size::default()).expect("all lengths are known");
+        let size = postcard::serialized_size(&state).expect("all lengths are known");
         let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, size).collect();
         postcard::to_slice(&state, Arc::make_mut(&mut bytes)).expect("it has this size");
         bytes

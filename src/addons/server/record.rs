@@ -31,7 +31,7 @@ pub(crate) fn push(bytes: &mut Vec<u8>, position: u64, value: &impl Serialize) {
     let start = bytes.len();
     // The header depends on the content, so leave room for it and fill it in afterward.
     bytes.extend_from_slice(&[0; HEADER_BYTES]);
-    *bytes = postcard::to_extend(value, std::mem::take(bytes)).expect("all lengths are known");
+    postcard::to_extend(value, bytes).expect("all lengths are known");
     let (header, content) = bytes[start..].split_at_mut(HEADER_BYTES);
     header.copy_from_slice(&header_of(position, content));
 }

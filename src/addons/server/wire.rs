@@ -93,7 +93,7 @@ impl Packet {
 
     /// None if the record is damaged, or its frame is unknown.
     pub(crate) fn from_record(bytes: &[u8]) -> Option<Packet> {
-        let (frame, mut rest) = take_frame(record::content(bytes, 0)?).ok()?;
+        let (frame, mut rest) = take_frame(record::content(bytes, 0)?)?;
         let trailer = take_part(TRAILER_TAG, &mut rest);
         let extension = take_part(EXTENSION_TAG, &mut rest);
         Some(Packet { frame, trailer, extension })
@@ -108,12 +108,12 @@ fn take_part<T: DeserializeOwned>(tag: u8, rest: &mut &[u8]) -> Option<T> {
 }
 
 /// The frame at the beginning of `content`, and what follows it.
-fn take_frame(content: &[u8]) -> postcard::Result<(Frame, &[u8])> {
-    let Some(fields) = content.strip_prefix(&PART_TAGS) else { return postcard::take_from_bytes(content) };
-    let ((term, round, base, members, total, offset), rest) = postcard::take_from_bytes(fields)?;
-    let (part, rest) = postcard::take_from_bytes::<&[u8]>(rest)?;
+fn take_frame(content: &[u8]) -> Option<(Frame, &[u8])> {
+    let Some(fields) = content.strip_prefix(&PART_TAGS) else { return postcard::take_from_bytes(content).ok() };
+    let ((term, round, base, members, total, offset), rest) = postcard::take_from_bytes(fields).ok()?;
+    let (part, rest) = postcard::take_from_bytes::<&[u8]>(rest).ok()?;
     let message = InstallSnapshot { term, round, base, members, total, offset, part: part.into() };
-    Ok((Frame::Raft(Message::InstallSnapshot(Box::new(message))), rest))
+    Some((Frame::Raft(Message::InstallSnapshot(Box::new(message))), rest))
 }
 
 /// Bytes that are written in one piece.

@@ -179,7 +179,8 @@ const EARLIER_CAPTION: &str = "Earlier: ";
 fn backdate(path: &Path) {
     let mut file: Value = serde_json::from_slice(&fs::read(path).unwrap()).unwrap();
     backdate_programs(&mut file["state"]);
-    file["sha256"] = format!("{:x}", Sha256::digest(format!("{} {}", file["format"], file["state"]))).into();
+    let checksum = Sha256::digest(format!("{} {}", file["format"], file["state"]));
+    file["sha256"] = checksum.iter().map(|byte| format!("{byte:02x}")).collect::<String>().into();
     fs::write(path, file.to_string()).unwrap();
 }
 

@@ -18,7 +18,7 @@ fn record(length: usize, content: &[u8]) -> Vec<u8> {
 }
 
 fn frame(message: &Message) -> Vec<u8> {
-    postcard::to_allocvec(&(0_u8, message)).unwrap()
+    postcard::to_vec(&(0_u8, message)).unwrap()
 }
 
 /// Sends a valid hello and these bytes, and waits until the node has ended the connection.
@@ -75,7 +75,7 @@ fn no_frame_crashes_a_node() {
                 frame(&Message::AppendEntriesReply { term, round, last: index, result: AppendResult::Matched(index) }),
                 frame(&Message::ReadIndex { term, request: (ClientId(3), 1) }),
                 frame(&Message::Forward { term, request }),
-                postcard::to_allocvec(&(1_u8, term, random.below(4), "n2")).unwrap(),
+                postcard::to_vec(&(1_u8, term, random.below(4), "n2")).unwrap(),
             ];
             // The first two end its time as the leader.
             let mut bytes = frames[if count < 100 { 2 + random.below(4) } else { random.below(6) }].clone();

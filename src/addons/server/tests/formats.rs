@@ -58,7 +58,7 @@ pub(super) fn frames(term: Term, dice: &Dice, n: &dyn Fn() -> u64) -> Vec<Frame>
 
 /// Equality includes digests and checksums.
 fn assert_round_trips<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
-    assert_eq!(&postcard::from_bytes::<T>(&postcard::to_allocvec(value).unwrap()).unwrap(), value);
+    assert_eq!(&postcard::from_bytes::<T>(&postcard::to_vec(value).unwrap()).unwrap(), value);
     assert_eq!(&serde_json::from_str::<T>(&serde_json::to_string(value).unwrap()).unwrap(), value);
 }
 

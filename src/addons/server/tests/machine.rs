@@ -37,7 +37,7 @@ fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
     let skip = |machine: &Machine, count: u64| {
         let bytes = machine.encode();
         let (writes, rest) = postcard::take_from_bytes::<u64>(&bytes).unwrap();
-        Machine::decode(&[&postcard::to_allocvec(&(writes + count)).unwrap(), rest].concat()).unwrap()
+        Machine::decode(&[&postcard::to_vec(&(writes + count)).unwrap(), rest].concat()).unwrap()
     };
     let mut machine = Machine::default();
     let first = put(0, "a", "1");

@@ -21,10 +21,9 @@ use std::time::SystemTime;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use sha2::{Digest, Sha256};
 
 use crate::addons::room::definitions::Definitions;
-use crate::host::net::random_hex;
+use crate::host::net::{random_hex, sha256_hex};
 use crate::host::private_files::{self as files, Lock};
 pub(in crate::addons::room) use announcement::{Address, Announcement};
 
@@ -173,12 +172,8 @@ impl Store {
     }
 }
 
-fn checksum(text: &str) -> String {
-    format!("{:x}", Sha256::digest(text))
-}
-
 fn key_of(random: &str) -> String {
-    format!("{random}{}", &checksum(random)[..KEY_CHECK_DIGITS])
+    format!("{random}{}", &sha256_hex(random)[..KEY_CHECK_DIGITS])
 }
 
 /// The reason for an I/O error, in plain words where the kind is a common one.
@@ -202,7 +197,7 @@ fn read(path: &Path) -> Result<Option<Vec<u8>>, String> {
 /// None if the file is missing or damaged. `damaged` gets it in the second case.
 fn load<T: DeserializeOwned>(path: &Path, damaged: &mut Vec<PathBuf>) -> Result<Option<T>, String> {
     let Some(bytes) = read(path)? else { return Ok(None) };
-    let is_whole = |Stored { format, sha256, state }: &Stored<'_>| *sha256 == checksum(&format!("{format} {state}"));
+    let is_whole = |Stored { format, sha256, state }: &Stored<'_>| *sha256 == sha256_hex(&format!("{format} {state}"));
     let state = match serde_json::from_slice(&bytes).ok().filter(is_whole) {
         Some(Stored { format: ..=FORMAT, state, .. }) => {
             serde_json::from_str(state.get()).map_err(|why| why.to_string())
@@ -229,7 +224,7 @@ fn left_out(code: &str, why: &str) -> String {
 
 fn save(path: &Path, state: &impl Serialize, format: u64) -> Result<(), String> {
     let state = &serde_json::value::to_raw_value(state).expect("the state is plain data");
-    let stored = Stored { format, sha256: &checksum(&format!("{format} {state}")), state };
+    let stored = Stored { format, sha256: &sha256_hex(&format!("{format} {state}")), state };
     write(path, &serde_json::to_vec(&stored).expect("the state is plain data"))
 }
 

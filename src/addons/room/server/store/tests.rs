@@ -120,7 +120,7 @@ fn a_file_gets_the_oldest_format_that_its_slides_need() {
 fn a_whole_file_of_another_version_stays_where_it_is() {
     for (format, why) in [(1, "invalid type"), (4, "it has format 4")] {
         let (folder, key) = filled();
-        let text = format!(r#"{{"format":{format},"sha256":"{}","state":7}}"#, checksum(&format!("{format} 7")));
+        let text = format!(r#"{{"format":{format},"sha256":"{}","state":7}}"#, sha256_hex(&format!("{format} 7")));
         fs::write(folder.path().join("rooms/AAAA.json"), &text).unwrap();
         let before = contents(folder.path());
         let (_, loaded) = open(folder.path()).unwrap();
