@@ -1,7 +1,7 @@
 // The program as it is published, and the crates that it writes. Node does not work for any of them.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 import { makeArchive } from '../../tools/package/archive.mjs';
 import { unpack } from './archive.js';
@@ -77,9 +77,11 @@ export const cargo = (...args) => runInCrate(cargoCommand(...args));
  * @param {...string} filters
  */
 export function testOptimized(...filters) {
-  const [libraries, tests] = [join(TARGET, 'debug/deps'), join(HOME, 'tests')];
+  const debug = join(TARGET, 'debug');
+  const tests = join(HOME, 'tests');
   const profile = ['opt-level=1', 'lto=off', 'debug-assertions', 'strip=debuginfo', `incremental=${HOME}/incremental`];
-  const library = ['-L', libraries, '--extern', `raft_playground=${libraries}/libraft_playground.rlib`];
+  const dependencies = globSync('build/*/*/out', { cwd: debug }).map((path) => `-Ldependency=${join(debug, path)}`);
+  const library = ['--extern', `raft_playground=${debug}/libraft_playground.rlib`, ...dependencies];
   const flags = ['--edition=2024', ...profile.map((option) => `-C${option}`), ...library];
   const built = runInCrate(['rustc', '--test', 'src/lib.rs', '-o', tests, ...flags]);
   if (built.status !== 0) return built;

@@ -30,40 +30,37 @@ archive_of() { echo "$(dependency_cache)/${1/./main}.tar"; }
 list_profiles() {
   local profile
   for profile in "${CACHED_PROFILES[@]}" "${CACHED_PROFILES[@]/#/$WASM_TARGET/}"; do
-    if [ -d "$TARGET_DIR/$1/$profile/.fingerprint" ]; then echo "$profile"; fi
+    if [ -d "$TARGET_DIR/$1/$profile/build" ]; then echo "$profile"; fi
   done
 }
 
-# list_fingerprints TARGET: prints PROFILE/.fingerprint/NAME-HASH for each compiled unit of a package from a registry.
-list_fingerprints() {
+# list_units TARGET: prints the directory PROFILE/build/NAME/HASH of each compiled unit of a package from a registry.
+list_units() {
   local packages profile
   packages=$(awk -F '"' '/^name = / { name = $2 } /^source = "registry/ { print name }' Cargo.lock | paste -s -d '|')
   for profile in $(list_profiles "$1"); do
     # cargo writes this file only when the unit is complete.
-    (cd "$TARGET_DIR/$1" && find "$profile/.fingerprint" -name '*.json')
-  done | sed -nE "s#(.*/($packages)-[0-9a-f]{16})/.*#\1#p" | sort -u
+    (cd "$TARGET_DIR/$1" && find "$profile/build" -path '*/fingerprint/*.json')
+  done | sed -nE "s#(.*/build/($packages)/[0-9a-f]{16})/fingerprint/.*#\1#p" | sort -u
 }
 
-# write_archive TARGET FILE: the fingerprints come last, so that cargo trusts nothing that was restored in part.
+# write_archive TARGET FILE: a unit's fingerprint comes last, so that cargo trusts nothing that was restored in part.
 write_archive() (
-  local fingerprints fingerprint profile hash files=()
-  fingerprints=$(list_fingerprints "$1")
+  local units unit
+  units=$(list_units "$1")
   cd "$TARGET_DIR/$1" || exit
-  shopt -s nullglob
-  for fingerprint in $fingerprints; do
-    profile=${fingerprint%/.fingerprint/*}
-    hash=${fingerprint##*-}
-    files+=("$profile"/{deps,build}/*-"$hash"*)
-  done
-  # cargo compares file times, and only this format keeps their fractions of a second.
-  printf '%s\n' "${files[@]}" "$fingerprints" | tar --create --format=posix --file "$2" --files-from -
+  # cargo compares file times, and only the POSIX format keeps their fractions of a second.
+  for unit in $units; do
+    find "$unit" -mindepth 1 -maxdepth 1 ! -name fingerprint
+    echo "$unit/fingerprint"
+  done | tar --create --format=posix --file "$2" --files-from -
 )
 
 # has_uncached_units TARGET: whether cargo has compiled a dependency there that the cache lacks.
 has_uncached_units() {
   local cached
-  cached=$(tar --list --file "$(archive_of "$1")" 2>/dev/null | sed 's#/$##') || true
-  [ -n "$(comm -23 <(list_fingerprints "$1") <(sort <<<"$cached"))" ]
+  cached=$(tar --list --file "$(archive_of "$1")" 2>/dev/null | sed -n 's#/fingerprint/$##p') || true
+  [ -n "$(comm -23 <(list_units "$1") <(sort <<<"$cached"))" ]
 }
 
 # Fills each target directory in which cargo has compiled nothing yet.

@@ -28,11 +28,11 @@ need_npm_package() {
   } 6>"$TEST_RUN/npm.lock"
 }
 
-# Builds the command line. With an example, the dependencies get the features that they have in tests, so this is the
-# build of the native stages. Once is enough: cargo would wait for the other stage even if it had nothing to do.
+# Builds the command line and the library. With an example, the dependencies get the features that they have in tests, so
+# this is the build of the native stages. Once is enough: cargo would wait for the other stage even if it had nothing to do.
 need_program() {
   [ ! -f "$TEST_RUN/program" ] || return 0
-  cargo build --locked --bins --examples
+  cargo build --locked --lib --bins --examples
   touch "$TEST_RUN/program"
 }
 
@@ -50,11 +50,13 @@ need_released_program() {
 }
 
 # reuse_dependencies FROM TO: fills the new folder of a cargo profile with what another one has compiled. cargo checks
-# which of it fits. The fingerprints come last, so that it trusts nothing that was copied in part.
+# which of it fits. The copy gets its name last, so that cargo trusts nothing that was copied in part.
 reuse_dependencies() {
-  [ ! -d "$2/.fingerprint" ] || return 0
-  mkdir -p "$2"
-  cp -a "$1"/{deps,build,.fingerprint} "$2"
+  [ ! -d "$2/build" ] || return 0
+  mkdir -p "$2/partial"
+  # With the lock of cargo, because another stage may be building there.
+  flock "$1/.cargo-build-lock" cp -a "$1/build/." "$2/partial"
+  mv "$2/partial" "$2/build"
 }
 
 # Gives cargo another target directory for the rest of a stage. In the usual one, a build for wasm and a native build
@@ -103,8 +105,9 @@ clippy_template() {
   debug=$(cd "$TARGET_DIR/debug" && pwd)
   (cd "$TEST_RUN" && "$debug/raft-playground" "${@:2}" "template_$1" >/dev/null)
   crate=$(sed -n '/^name = /{s/^name = "\(.*\)"/\1/p;q;}' "$folder/Cargo.toml")
-  local clippy=(clippy-driver --edition 2024 --emit metadata -D warnings --out-dir "$folder" -L "$debug/deps"
-    --extern "raft_playground=$debug/deps/libraft_playground.rlib")
+  local dependencies=("$debug"/build/*/*/out)
+  local clippy=(clippy-driver --edition 2024 --emit metadata -D warnings --out-dir "$folder"
+    --extern "raft_playground=$debug/libraft_playground.rlib" "${dependencies[@]/#/-Ldependency=}")
   "${clippy[@]}" --test "$folder/src/lib.rs"
   "${clippy[@]}" --crate-type lib --crate-name "$crate" "$folder/src/lib.rs"
   "${clippy[@]}" --extern "$crate=$folder/lib$crate.rmeta" "$folder/src/main.rs"
@@ -287,8 +290,7 @@ stage_crates() {
   need_browsers chromium firefox
   need_npm_package
   need_program
-  # With the lock of cargo, because another stage may be building there.
-  { flock 8 && reuse_dependencies "$TARGET_DIR/debug" "$TARGET_DIR/crates/debug"; } 8<"$TARGET_DIR/debug/.cargo-lock"
+  reuse_dependencies "$TARGET_DIR/debug" "$TARGET_DIR/crates/debug"
   # The first build of a new crate prints nothing.
   browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm}.test.js
 }
