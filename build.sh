@@ -45,7 +45,7 @@ usage: ./build.sh COMMAND
   env              print shell environment variables: eval "$(./build.sh env)"; wasm-pack test --headless --firefox
   help             print this help
 
-You need Rust (from rustup) and Node 20 or later. Everything else is installed on demand: tools go into
+You need Rust 1.100 (from rustup) and Node 26, or later versions. Everything else is installed on demand: tools go into
 ~/.cache/raft-playground, and npm packages into node_modules/. The tests install browsers, Go and Python with apt-get,
 which requires root or sudo. If apt-get offers no Firefox ESR or Chromium, as on Ubuntu, they are downloaded from
 their vendors.

@@ -22,6 +22,7 @@ const REFERENCE = 'docs/embedding/reference.md';
 const cargo = /** @type {{ package: Record<string, string> }} */ (
   /** @type {unknown} */ (parse(await readFile('Cargo.toml', 'utf8')))
 ).package;
+const { engines } = JSON.parse(await readFile('package.json', 'utf8'));
 const repository = findRepository('.');
 
 /**
@@ -108,6 +109,7 @@ const description = {
   repository: repository && { type: 'git', url: `git+${repository}.git` },
   keywords: ['raft', 'consensus', 'web-component', 'custom-element', 'teaching'],
   type: 'module',
+  engines,
   bin: { [cargo.name]: 'bin/npx.mjs' },
   exports: {
     '.': { types: './raft-playground.d.ts', default: './raft-playground.js' },

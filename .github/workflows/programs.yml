@@ -13,12 +13,12 @@ jobs:
   # The page is built once. It travels in the packed crate.
   crate:
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./build.sh crate
       - uses: actions/upload-artifact@v7
@@ -43,13 +43,13 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v8
         with:
           name: crate
           path: target/package
-      - run: rustup toolchain install 1.95 --profile minimal --target ${{ matrix.target }} --no-self-update
-      - run: rustup default 1.95
+      - run: rustup toolchain install 1.100 --profile minimal --target ${{ matrix.target }} --no-self-update
+      - run: rustup default 1.100
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install --yes musl-tools golang-go
       - run: cargo test --locked --lib
@@ -68,7 +68,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: ./build.sh serve
         run: |
           /bin/bash build.sh serve 8080 &

@@ -28,12 +28,12 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # All jobs have this image, so that what is published is built by the Rust that was tested.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # In a container the files belong to another user, and git refuses to read such a repository.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./build.sh package "$GITHUB_REF_NAME"
@@ -68,7 +68,7 @@ jobs:
   npm:
     needs: test
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     permissions:
       contents: read
       id-token: write
@@ -77,14 +77,14 @@ jobs:
       # Trusted publishing needs npm 11.5.1, which is newer than that of the runner.
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./build.sh release npm
 
   crate:
     needs: test
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     permissions:
       contents: read
       id-token: write
@@ -92,7 +92,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       # The crate contains the page. Build it before the token is there, which expires soon.
       - run: ./build.sh build

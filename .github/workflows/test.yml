@@ -13,12 +13,12 @@ jobs:
   test:
     runs-on: ubuntu-latest
     # The browsers of the tests are packages of Debian.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # In a container the files belong to another user, and git refuses to read such a repository.
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: ./build.sh test all
@@ -27,7 +27,7 @@ jobs:
     needs: test
     if: github.event_name == 'push'
     runs-on: ubuntu-latest
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     environment: github-pages
     permissions:
       contents: read
@@ -37,7 +37,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/configure-pages@v6
         id: pages

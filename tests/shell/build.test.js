@@ -13,7 +13,7 @@ const [, BINDGEN] = /^version = "(.*)"/m.exec(readFileSync('tools/wasm-bindgen/C
 const TOOLS = {
   cargo: `out=$7/$\{11}/$9; mkdir -p "$out"; echo "$9" >"$out/raft_playground.wasm"`,
   'wasm-bindgen-web': `[ "$1" != --version ] || { echo wasm-bindgen-web ${BINDGEN}; exit; }; : >"$2/$3_bg.wasm"`,
-  node: '[ "$1" = --version ] && echo v20.0.0 || echo node "$@"',
+  node: '[ "$1" = --version ] && echo v26.0.0 || echo node "$@"',
   npm: 'mkdir -p node_modules',
   ...{ 'wasm-opt': '', rustc: '', rustup: '', cc: '' },
 };

@@ -73,7 +73,7 @@ test('`test` installs one browser, but no linter and nothing for the add-ons', a
 
 test('npm installs the linters only on demand, and never goes back to fewer packages', async (t) => {
   const system = new System(t);
-  system.write('bin', { node: 'echo v20.0.0', npm: 'mkdir -p node_modules; echo "$*" >>~/calls', cksum: 'echo 1 2' });
+  system.write('bin', { node: 'echo v26.0.0', npm: 'mkdir -p node_modules; echo "$*" >>~/calls', cksum: 'echo 1 2' });
   const needs = ['serve', 'test', 'serve', 'test', 'all', 'test', 'serve'].map((name) => `need_npm ${name}`);
   await system.run(`cd; : >package-lock.json >.npmrc; ${needs.join('; ')}`);
   assert.equal(

@@ -14,7 +14,7 @@ readonly CHROME_VERSION=156.0.8078.80
 readonly FIREFOX_VERSION=153.8.0esr
 # The oldest Firefox that Playwright 1.61.1 (see package.json) can control.
 readonly FIREFOX_AT_LEAST=153
-readonly NODE_AT_LEAST=20
+readonly NODE_AT_LEAST=26
 # The number after "1.".
 readonly GO_AT_LEAST=19
 # The command line tool must have the same version as the library.
