@@ -65,13 +65,10 @@ test('a link without valid base64url, zlib and UTF-8 is damaged', async () => {
   const text = Buffer.from('num_nodes = 3');
   const withWrongChecksum = deflateSync(text);
   withWrongChecksum[withWrongChecksum.length - 1] ^= 1;
-  const damaged = ['#v1.', '#v1.a', '#v1.aaaaa', '#v1.AAAA', `${link}A`];
+  const damaged = ['#v1.', '#v1.a', '#v1.aaaaa', '#v1.AAAA', `${link}A`, `${link}AAAA`];
   damaged.push(linkWith(deflateRawSync(text)), linkWith(withWrongChecksum));
   damaged.push(linkWith(deflateSync(Buffer.from([0xff, 0xfe]))));
   for (const fragment of damaged) assert.match(await errorOf(fragment), /damaged/, fragment);
-  // Browsers refuse bytes after the end. Node ignores zeros there.
-  const longer = await decodeLink(`${link}AAAA`);
-  assert.ok(longer?.error !== undefined || longer?.text === 'num_nodes = 3');
 });
 
 test('a missing or changed character is an error, or changes nothing', async () => {

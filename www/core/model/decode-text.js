@@ -28,8 +28,7 @@ function encodingOf(bytes) {
  */
 function decodeLine(line) {
   const text = UTF_8.decode(line);
-  // Without `stream`, some versions of Node decode Latin-1 instead.
-  return text.includes('\ufffd') ? WINDOWS_1252.decode(line, { stream: true }) : text;
+  return text.includes('\ufffd') ? WINDOWS_1252.decode(line) : text;
 }
 
 /**
