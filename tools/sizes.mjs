@@ -119,7 +119,7 @@ function fail(message) {
 }
 
 /**
- * @param {keyof LIMITS} goal
+ * @param {keyof typeof LIMITS} goal
  * @param {number} size
  */
 function check(goal, size) {

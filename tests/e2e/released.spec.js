@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import ts from 'typescript';
+import { API, flattenDiagnosticMessage } from 'typescript/sync';
 import { listObserved, observeElement } from '../../tools/compat/element-names.mjs';
 import { findMissing, listMembers } from '../../tools/compat/public-names.mjs';
 import { releasedFiles } from '../../www/test/released-files.js';
@@ -34,8 +34,10 @@ function findTypeErrors({ attributes, details }, file) {
     const attributes: Record<keyof FigureAttributes, 1> = { ${attributes.map((name) => `'${name}': 1`)} };
     const details: { [Type in keyof FigureEventMap]: FigureEventMap[Type]['detail'][] } = ${JSON.stringify(details)};`,
   );
-  const program = ts.createProgram([file], { strict: true, skipLibCheck: true, types: [] });
-  return ts.getPreEmitDiagnostics(program).map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'));
+  using api = new API();
+  const program = api.createProgram([file], { strict: true, skipLibCheck: true, types: [] });
+  const errors = [...program.getSyntacticDiagnostics(), ...program.getSemanticDiagnostics()];
+  return errors.map((error) => flattenDiagnosticMessage(error, '\n'));
 }
 
 test('the element has the attributes and events of each release, of its guide and of its types', async ({ page }) => {

@@ -33,7 +33,7 @@ test('webpack', options, async () => {
     'tsconfig.json': '{}',
     'webpack.config.js': (await readRecipe('html'))['webpack.config.js'],
   });
-  await installPackages(cwd, 'webpack@5', 'webpack-cli@7');
+  await installPackages(cwd, 'webpack@5', 'webpack-cli@8');
   await buildQuietly(cwd, 'webpack', '--mode=production', '--stats=errors-warnings');
   await checkBundledPage(browser, await browser.serve(join(cwd, 'dist')));
 });
@@ -134,9 +134,9 @@ test('Next.js', { timeout: 2 * LIMIT }, async (t) => {
     'next@16',
     'react@19',
     'react-dom@19',
-    'typescript@5',
+    'typescript@7',
     '@types/react@19',
-    '@types/node@20',
+    '@types/node@26',
   );
 
   for (const bundler of ['--turbopack', '--webpack']) {

@@ -42,7 +42,7 @@ test('TypeScript knows the element, also in React', options, async () => {
       // @ts-expect-error
       export const wrong = <raft-playground controls="some" />;\n`,
   });
-  await installPackages(cwd, 'typescript@5', 'react@19', '@types/react@19');
+  await installPackages(cwd, 'typescript@7', 'react@19', '@types/react@19');
   await run(cwd, 'node_modules/.bin/tsc');
 });
 

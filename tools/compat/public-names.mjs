@@ -4,7 +4,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import ts from 'typescript';
+import { API, SymbolFlags } from 'typescript/sync';
 import { releasedFiles } from '../../www/test/released-files.js';
 import { listObserved, observeElement } from './element-names.mjs';
 import { openPage } from '../shared/browsers.js';
@@ -69,17 +69,19 @@ export const listExports = (packages) =>
  * @param {string} path
  */
 function listDeclared(path) {
-  const program = ts.createProgram([path], { lib: ['lib.es5.d.ts'], types: [] });
-  const checker = program.getTypeChecker();
-  const module = checker.getSymbolAtLocation(/** @type {ts.SourceFile} */ (program.getSourceFile(path)));
-  const isType = (/** @type {ts.Symbol} */ { name, flags }) =>
-    flags & (ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias | ts.SymbolFlags.Alias) && !name.includes('Init');
+  using api = new API();
+  const program = api.createProgram([resolve(path)], { lib: ['lib.es5.d.ts'], types: [] });
+  const { checker } = program.getProject();
+  const file = program.getSourceFile(resolve(path));
+  const module = file && checker.getSymbolAtLocation(file);
+  if (!module) throw new Error(`${path} is missing, or is not a module`);
+  const typeFlags = SymbolFlags.Interface | SymbolFlags.TypeAlias | SymbolFlags.Alias;
   return checker
-    .getExportsOfModule(/** @type {ts.Symbol} */ (module))
-    .filter(isType)
+    .getExportsOfModule(module)
+    .filter(({ name, flags }) => flags & typeFlags && !name.includes('Init'))
     .flatMap((symbol) => {
       const type = checker.getDeclaredTypeOfSymbol(symbol);
-      const hasFields = (type.isIntersection() || type.flags & ts.TypeFlags.Object) && !checker.isArrayLikeType(type);
+      const hasFields = (type.isIntersectionType() || type.isObjectType()) && !checker.isArrayLikeType(type);
       const fields = hasFields ? type.getProperties().map(({ name }) => `${symbol.name}.${name}`) : [];
       return [symbol.name, ...fields];
     });

@@ -46,7 +46,7 @@ export function siteHeader({ root, tag = 'en', place, content = '' }) {
   const links = Object.entries(places)
     .map(([name, href]) => {
       const current = name === place ? ' aria-current="page"' : '';
-      return `<a href="${root}${href}" data-place="${name}"${current}>${words[/** @type {keyof places} */ (name)]}</a>`;
+      return `<a href="${root}${href}" data-place="${name}"${current}>${words[/** @type {keyof typeof places} */ (name)]}</a>`;
     })
     .join('');
   const nav = `<nav aria-label="${words.places}">${links}</nav>`;

@@ -14,7 +14,11 @@ const MAKERS = { stories: galleryPage, teach: teachPage };
 
 /** `folder` is such as `stories/`. */
 export const OVERVIEW_PAGES = LANGUAGES.flatMap((tag) =>
-  /** @type {(keyof MAKERS)[]} */ (Object.keys(MAKERS)).map((place) => ({ tag, place, folder: placesIn(tag)[place] })),
+  /** @type {(keyof typeof MAKERS)[]} */ (Object.keys(MAKERS)).map((place) => ({
+    tag,
+    place,
+    folder: placesIn(tag)[place],
+  })),
 );
 
 /**

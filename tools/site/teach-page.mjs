@@ -16,7 +16,7 @@ import { CARDS } from './story-cards.mjs';
 /**
  * The story whose picture stands for each lecture's topics. None has a label that needs a lesson, such as "joint".
  *
- * @type {Record<string, keyof CARDS>}
+ * @type {Record<string, keyof typeof CARDS>}
  */
 const PICTURES = {
   ten_minutes: 'partition',

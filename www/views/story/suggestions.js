@@ -24,7 +24,7 @@ export function suggestChanges({ nodes, cuts }, { texts: { things } }, { allows 
   /** @type {Suggestion[]} */
   const suggestions = [];
   /**
-   * @param {keyof things} name
+   * @param {keyof typeof things} name
    * @param {string} verb the first word of its step
    * @param {Change} [change]
    */
