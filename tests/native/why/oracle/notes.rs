@@ -8,7 +8,10 @@ use super::judge::Judge;
 
 impl Judge<'_> {
     pub(super) fn judge_note(&self) -> Option<bool> {
-        let text = Some(&self.claim.text).filter(|_| self.claim.kind == "note")?;
+        if self.claim.kind != "note" {
+            return None;
+        }
+        let text = &self.claim.text;
         let outside_quotes: String = text.split('`').step_by(2).collect();
         let words = || outside_quotes.split([' ', ',', '.', ':']);
         let ids: Vec<NodeId> = words().filter_map(|word| word.parse().ok().filter(|_| word.starts_with('n'))).collect();
