@@ -9,9 +9,6 @@ use std::fs::{self, File, OpenOptions};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
-#[cfg(unix)]
-use rustix::fs::{FlockOperation, flock};
-
 /// The start of the name of a file that is being written.
 const PARTIAL: &str = ".raft-partial-";
 
@@ -65,7 +62,7 @@ pub(crate) fn replace(path: &Path, bytes: &[u8]) -> io::Result<Lock> {
 pub(crate) fn replace_with(path: &Path, write: impl FnOnce(&File) -> io::Result<()>) -> io::Result<Lock> {
     let partial = tempfile::Builder::new().prefix(PARTIAL).tempfile_in(path.parent().unwrap_or(path))?;
     #[cfg(unix)]
-    flock(partial.as_file(), FlockOperation::NonBlockingLockExclusive)?;
+    partial.as_file().try_lock()?;
     write(partial.as_file())?;
     partial.as_file().sync_all()?;
     let file = partial.persist(path)?;
@@ -131,9 +128,11 @@ impl Lock {
         options.read(true).write(is_exclusive).create(is_exclusive);
         #[cfg(unix)]
         {
-            use FlockOperation::{NonBlockingLockExclusive, NonBlockingLockShared};
             let file = std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600).open(path)?;
-            flock(&file, if is_exclusive { NonBlockingLockExclusive } else { NonBlockingLockShared })?;
+            match purpose {
+                Purpose::Hold => file.try_lock()?,
+                Purpose::Test => file.try_lock_shared()?,
+            }
             Ok(Lock(file))
         }
         #[cfg(windows)]
@@ -154,6 +153,6 @@ impl Lock {
 #[cfg(unix)]
 impl Drop for Lock {
     fn drop(&mut self) {
-        let _ = flock(&self.0, FlockOperation::Unlock);
+        let _ = self.0.unlock();
     }
 }

@@ -33,10 +33,10 @@ pub struct ScenarioError {
 
 impl ScenarioError {
     pub(crate) fn at(source: &str, span: Range<usize>, why: impl Into<String>) -> ScenarioError {
-        let start = char_boundary(source, span.start);
+        let start = source.floor_char_boundary(span.start);
         let from = source[..start].rfind('\n').map_or(0, |end| end + 1);
         let to = source[start..].find('\n').map_or(source.len(), |end| start + end);
-        let end = char_boundary(source, span.end).clamp(start, to);
+        let end = source.floor_char_boundary(span.end).clamp(start, to);
         ScenarioError {
             line: source[..from].matches('\n').count() + 1,
             column: source[from..start].chars().count() + 1,
@@ -120,11 +120,6 @@ fn shorten(why: &str) -> String {
         parts.push(if is_kept { part.into() } else { excerpt(part) });
     }
     parts.join("`")
-}
-
-/// The last start of a character at or before `at`.
-fn char_boundary(source: &str, at: usize) -> usize {
-    (0..=at.min(source.len())).rev().find(|index| source.is_char_boundary(*index)).unwrap_or(0)
 }
 
 impl Scenario {

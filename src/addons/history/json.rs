@@ -249,7 +249,7 @@ impl<'a> Objects<'a> {
         }
         let line = self.rest.split('\n').nth(error.line().saturating_sub(1)).unwrap_or_default();
         // serde_json counts columns in bytes, from 1.
-        let at = (0..error.column()).rfind(|at| line.is_char_boundary(*at)).unwrap_or(0);
+        let at = line.floor_char_boundary(error.column().saturating_sub(1));
         let (before, found) = line.split_at(at);
         // serde_json does not expose its error codes, only their messages.
         let has_control = error.to_string().starts_with("control character");
