@@ -76,16 +76,7 @@ pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 pub(crate) fn random_hex(bytes: usize) -> String {
     let mut random = vec![0_u8; bytes];
     getrandom::fill(&mut random).expect("the system has random numbers");
-    hex(&random)
-}
-
-/// The SHA-256 of a text, in lowercase hexadecimal.
-pub(crate) fn sha256_hex(text: &str) -> String {
-    hex(&Sha256::digest(text))
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    random.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Its time does not depend on how much of the secret is right.

@@ -15,10 +15,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 use toml::de::DeTable;
 
 use super::wire::{self, Applied, DefinitionKind as Kind, File, RoomState, Shipped, Source};
-use crate::host::net::sha256_hex;
 use crate::playground::settings::TomlString;
 use crate::scenario::{self, FORMAT, Run, Scenario, ScenarioError, ScriptAction};
 use crate::sim::{unquote, without_comment};
@@ -634,6 +634,11 @@ impl Program {
         };
         sha256_hex(&canonical)
     }
+}
+
+/// The SHA-256 of a text, in lowercase hexadecimal.
+pub(super) fn sha256_hex(text: &str) -> String {
+    Sha256::digest(text).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 impl Revision {

@@ -22,8 +22,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
-use crate::addons::room::definitions::Definitions;
-use crate::host::net::{random_hex, sha256_hex};
+use crate::addons::room::definitions::{Definitions, sha256_hex};
+use crate::host::net::random_hex;
 use crate::host::private_files::{self as files, Lock};
 pub(in crate::addons::room) use announcement::{Address, Announcement};
 
