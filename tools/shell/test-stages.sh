@@ -195,7 +195,7 @@ stage_native-rest() {
   need_go
   use_python_directly
   cargo test --locked --no-run
-  touch "$TEST_RUN/program"
+  need_program
   check_native_filters
   # The tests with real processes mostly wait for timeouts, so the others run beside them. Those get a lower priority, or
   # their simulations would delay the heartbeats.

@@ -2,21 +2,41 @@
 
 use std::fmt::Write;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::{not_kept, releases};
 use crate::common::cli::{empty_folder, stderr};
 
-/// Compiles a file against the library that this test uses. Returns the errors of the compiler, if any.
+/// The output directories of all units that cargo has compiled in this profile: `build/PACKAGE/HASH/out`.
+fn output_directories() -> Vec<PathBuf> {
+    let children = |folder: PathBuf| fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
+    let build = Path::new(env!("OUT_DIR")).ancestors().nth(3).expect("cargo's build directory");
+    children(build.into()).flat_map(children).map(|unit| unit.join("out")).collect()
+}
+
+/// Finds today's library with the features of this test. Cargo also keeps builds with other features or older sources.
+fn find_library(directories: &[PathBuf]) -> PathBuf {
+    // Each set of features has its own `OUT_DIR`, which rustc notes among the inputs of the library.
+    let has_our_features = |directory: &&PathBuf| {
+        let inputs = fs::read_to_string(directory.join("raft_playground.d"));
+        inputs.is_ok_and(|inputs| inputs.contains(env!("OUT_DIR")))
+    };
+    // Cargo puts no hash into this name, because the crate is also a `cdylib`.
+    let libraries = directories.iter().filter(has_our_features).map(|out| out.join("libraft_playground.rlib"));
+    let dated = libraries.filter_map(|library| Some((library.metadata().ok()?.modified().ok()?, library)));
+    let (_, newest) = dated.max().expect("cargo has built the library");
+    newest
+}
+
+/// Compiles a file against today's library. Returns the errors of the compiler, if any.
 fn compile(source: &Path, arguments: &[&str], out: &Path) -> Result<(), String> {
-    let test = std::env::current_exe().expect("the path of this test");
-    let libraries = test.parent().expect("its folder");
+    let directories = output_directories();
     let mut rustc = Command::new(Path::new(env!("CARGO")).with_file_name("rustc"));
     rustc.args(["--edition", "2024", "--cap-lints", "allow"]).args(arguments).arg(source).arg("-o").arg(out);
-    // Cargo puts no hash into this name, because the crate is also a `cdylib`.
-    rustc.arg("--extern").arg(format!("raft_playground={}", libraries.join("libraft_playground.rlib").display()));
-    let output = rustc.arg("-L").arg(libraries).output().expect("rustc runs");
+    rustc.arg("--extern").arg(format!("raft_playground={}", find_library(&directories).display()));
+    rustc.args(directories.iter().map(|directory| format!("-Ldependency={}", directory.display())));
+    let output = rustc.output().expect("rustc runs");
     if output.status.success() { Ok(()) } else { Err(stderr(&output)) }
 }
 
