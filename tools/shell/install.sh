@@ -3,11 +3,12 @@
 # error if that fails. install-browsers.sh has the browsers.
 
 readonly WASM_TARGET=wasm32-unknown-unknown
+# The latest on conda-forge. A later one would have to be compiled on each new machine.
 readonly WASM_PACK_VERSION=0.14.0
 readonly GECKODRIVER_VERSION=0.37.1
 readonly ACTIONLINT_VERSION=1.7.12
-readonly MDBOOK_VERSION=0.5.2
-readonly RUFF_VERSION=0.17.8
+readonly MDBOOK_VERSION=0.5.4
+readonly RUFF_VERSION=0.17.9
 readonly MYPY_VERSION=2.5.0
 # For systems whose apt-get does not have these browsers.
 readonly CHROME_VERSION=156.0.8078.80
