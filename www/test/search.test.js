@@ -241,7 +241,7 @@ test('no result tells how a figure goes on that asks the reader to predict it', 
   assert.deepEqual(new Set(stories.map(({ text }) => text)), new Set(['']));
 
   // These words are in the paragraph after such a figure.
-  const [section] = searches.en('engineers situation');
+  const [section] = searches.en('engineers repairing');
   assert.equal(section.href, 'learn/majority.html#would-two-be-enough');
   assert.match(section.passage.map(({ text }) => text).join(''), /^Two looks like a good bargain/);
 });
