@@ -25,7 +25,7 @@ const NEWER_IN_SCRIPTS = {
 };
 
 /** Names of newer features that mean something else in our scripts, as single words such as `.side` mostly do. */
-const OTHER_MEANINGS = /^\.([a-z]+|isVisible|fullScreen)$/;
+const OTHER_MEANINGS = /^\.([a-z]+|isVisible|fullScreen|HTMLElement)$/;
 
 const NEWER_IN_STYLES = {
   'color-mix()': 'tools/shared/styles.mjs adds a plain color',
