@@ -133,9 +133,16 @@ test('a story that opens while another run is still being filmed has all its sce
   // As on a slow computer, one event is filmed after the other.
   let now = 0;
   context.mock.method(performance, 'now', () => (now += 30));
+  // Polling could miss the filming, because Node may finish it within one turn of its event loop.
+  const filming = Promise.withResolvers();
+  context.mock.method(scenes, 'prepareFrames', () => {
+    filming.resolve();
+    return LiveScenes.prototype.prepareFrames.call(scenes);
+  });
   await session.open(textOf('partition'));
   source.whenReady();
-  while (!source.pendingMove) await new Promise(setImmediate);
+  await filming.promise;
+  assert.ok(source.pendingMove);
   await session.open(textOf('one_server'));
   await source.move(() => undefined);
   await source.move(() => scenes.goTo(2));
