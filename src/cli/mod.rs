@@ -37,7 +37,7 @@ use std::str::FromStr;
 #[cfg(feature = "room")]
 use crate::addons::room::{apply, server, steer};
 #[cfg(feature = "cluster")]
-use crate::addons::server::{cluster, node};
+use crate::addons::server::{cluster, node, offline};
 use crate::addons::{history, tester};
 use crate::host::output::{self, Printed};
 use crate::host::scenario_file::warn;
@@ -126,6 +126,12 @@ enum Command {
     /// Run one node of a real cluster, with real networking and storage
     #[cfg(feature = "cluster")]
     Node(node::NodeCommand),
+    /// Create a new real cluster from a backup or from surviving data directories
+    #[cfg(feature = "cluster")]
+    Recover(offline::Recover),
+    /// Print the keys and values in a stopped node's data directory as JSON Lines
+    #[cfg(feature = "cluster")]
+    Dump(offline::Dump),
     /// Generate a shell completion script
     Completions(manual::Completions),
     /// Print the man page (read it with `raft-playground man | man -l -`)
@@ -226,7 +232,7 @@ pub fn main() -> ExitCode {
         #[cfg(feature = "room")]
         Command::Master(_) => {}
         #[cfg(feature = "cluster")]
-        Command::Cluster(_) | Command::Node(_) => {}
+        Command::Cluster(_) | Command::Node(_) | Command::Recover(_) => {}
         _ => output::end_when_unread(),
     }
     let printed =
@@ -258,6 +264,10 @@ pub fn main() -> ExitCode {
         Command::Cluster(cluster) => cluster.run(),
         #[cfg(feature = "cluster")]
         Command::Node(node) => node.run(),
+        #[cfg(feature = "cluster")]
+        Command::Recover(recover) => recover.run(),
+        #[cfg(feature = "cluster")]
+        Command::Dump(dump) => dump.run(),
         Command::Completions(completions) => Ok(completions.run(Cli::command())),
         Command::Man => Ok(manual::man(Cli::command())),
     };

@@ -148,7 +148,7 @@ impl FileKind {
             FileKind::QtiQuiz => "import the zip file into Canvas or a similar system".to_string(),
             FileKind::PollResults => "open it in a spreadsheet".to_string(),
             FileKind::RoomServerState => format!("pass the whole state directory to `{program} master --state`"),
-            FileKind::NodeState => format!("pass its directory to `{program} node --data`"),
+            FileKind::NodeState => format!("pass its directory to `{program} node --data` or `{program} dump`"),
             FileKind::OtherJson => format!("expected TOML, like the file that `{program} new` creates"),
         }
     }

@@ -108,8 +108,8 @@ pub(crate) struct Lock(#[cfg_attr(not(unix), allow(dead_code))] File);
 #[derive(PartialEq)]
 enum Purpose {
     Hold,
-    /// A shared lock, so that two processes that only test do not take each other for the holder.
-    Test,
+    /// A shared lock, so that two processes that only read or test do not take each other for the holder.
+    Read,
 }
 
 impl Lock {
@@ -118,8 +118,13 @@ impl Lock {
         Lock::open(path, Purpose::Hold)
     }
 
+    /// Keeps others from taking [`Lock::exclusive`], and neither creates nor changes the file.
+    pub(crate) fn shared(path: &Path) -> io::Result<Lock> {
+        Lock::open(path, Purpose::Read)
+    }
+
     pub(crate) fn is_held(path: &Path) -> bool {
-        Lock::open(path, Purpose::Test).is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
+        Lock::shared(path).is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
     }
 
     fn open(path: &Path, purpose: Purpose) -> io::Result<Lock> {
@@ -131,7 +136,7 @@ impl Lock {
             let file = std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600).open(path)?;
             match purpose {
                 Purpose::Hold => file.try_lock()?,
-                Purpose::Test => file.try_lock_shared()?,
+                Purpose::Read => file.try_lock_shared()?,
             }
             Ok(Lock(file))
         }

@@ -182,6 +182,14 @@ impl Hosted {
     }
 }
 
+impl Log {
+    /// The entries after the base, each with its index.
+    pub(crate) fn numbered_entries(&self) -> impl Iterator<Item = (LogIndex, &Entry)> {
+        let indexes = (self.base().index.0 + 1..=self.last_index().0).map(LogIndex);
+        indexes.filter_map(|index| Some((index, self.get(index)?)))
+    }
+}
+
 /// No stored term or index comes near this, and none below it overflows.
 const STORED_LIMIT: u64 = 1 << 62;
 

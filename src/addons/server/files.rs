@@ -4,6 +4,7 @@
 //! before it misreads it. All access goes through [`Folder`] and [`File`], which have only the operations whose order
 //! matters after a power cut.
 
+use std::fmt;
 use std::io::{self, ErrorKind};
 use std::time::SystemTime;
 
@@ -11,7 +12,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::record::{self, HEADER_BYTES};
-use super::remedies::{self, REPLACE_DISK, RESTART, USE_LAST_DIRECTORY, advise};
+use super::remedies::{self, Procedure, REPLACE_DISK, RESTART, USE_LAST_DIRECTORY, advise};
 
 /// The disk format. docs/CONTRIBUTING/releasing.md says what a change needs.
 const FORMAT: u32 = 1;
@@ -140,24 +141,23 @@ pub(super) struct Reader {
 
 impl Reader {
     /// Reads a file and checks its format line. Returns `None` if the file doesn't exist.
-    pub(super) fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, String> {
+    pub(super) fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, ReadError> {
         let path = folder.path(name);
         let line = format_line(name);
         let modified = folder.stat(name).ok().map(|stat| stat.modified);
         match folder.read(name) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            Err(error) => Err(cannot_read(folder, name, &error)),
+            Err(error) => Err(ReadError::io(folder, name, error)),
             Ok(bytes) if bytes.starts_with(line.as_bytes()) => {
                 Ok(Some(Reader { path, bytes, position: line.len(), modified }))
             }
-            Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(lost(&path, "is truncated")),
+            Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(ReadError::lost(&path, "is truncated")),
             Ok(_) => {
-                let observation = format!(
-                    "{path} does not begin with `{}`, so it is damaged, comes from a newer release, or is not a \
-                     node's file",
+                let problem = format!(
+                    "does not begin with `{}`, so it is damaged, comes from a newer release, or is not a node's file",
                     line.trim_end()
                 );
-                Err(advise(observation, USE_LAST_DIRECTORY))
+                Err(ReadError::misplaced(&path, &problem))
             }
         }
     }
@@ -171,14 +171,14 @@ impl Reader {
     }
 
     /// Decodes the next record.
-    pub(super) fn value<T: DeserializeOwned>(&mut self) -> Result<T, String> {
+    pub(super) fn value<T: DeserializeOwned>(&mut self) -> Result<T, ReadError> {
         let Some(content) = self.content() else { return Err(self.damage()) };
         postcard::from_bytes(content).map_err(|_| self.damage())
     }
 
     /// Decodes the next record as a value followed by an optional extension. Newer releases add fields this way,
     /// because older ones ignore the rest of a record.
-    pub(super) fn extended_value<T, U>(&mut self) -> Result<(T, Option<U>), String>
+    pub(super) fn extended_value<T, U>(&mut self) -> Result<(T, Option<U>), ReadError>
     where
         T: DeserializeOwned,
         U: DeserializeOwned,
@@ -217,20 +217,49 @@ impl Reader {
         }
     }
 
-    /// The error message for damage at the current position.
-    pub(super) fn damage(&self) -> String {
-        lost(&self.path, &format!("is damaged near byte {}", self.position))
+    /// The error for damage at the current position.
+    pub(super) fn damage(&self) -> ReadError {
+        ReadError::lost(&self.path, &format!("is damaged near byte {}", self.position))
     }
 }
 
-/// The error message for a file whose content is lost, so that the node has to be replaced.
-pub(super) fn lost(path: &str, what: &str) -> String {
-    advise(format!("{path} {what}"), REPLACE_DISK)
+/// Why the files of a directory can't be used. It displays as an observation without advice.
+pub(super) enum ReadError {
+    Io { path: String, error: io::Error },
+    BadFile { observation: String, remedy_for_node: Procedure },
 }
 
-/// The error message for a file that is missing or the wrong one, so that the right one may still exist.
-pub(super) fn misplaced(path: &str, what: &str) -> String {
-    advise(format!("{path} {what}"), USE_LAST_DIRECTORY)
+impl ReadError {
+    pub(super) fn io(folder: &dyn Folder, name: &str, error: io::Error) -> ReadError {
+        ReadError::Io { path: folder.path(name), error }
+    }
+
+    /// For a file whose content is lost, so that the node has to be replaced.
+    pub(super) fn lost(path: &str, problem: &str) -> ReadError {
+        ReadError::BadFile { observation: format!("{path} {problem}"), remedy_for_node: REPLACE_DISK }
+    }
+
+    /// For a file that is missing or the wrong one, so that the right one may still exist.
+    pub(super) fn misplaced(path: &str, problem: &str) -> ReadError {
+        ReadError::BadFile { observation: format!("{path} {problem}"), remedy_for_node: USE_LAST_DIRECTORY }
+    }
+
+    /// The error message of a node that can't start.
+    pub(super) fn for_node(self) -> String {
+        match self {
+            ReadError::Io { path, error } => cannot_read(&path, &error),
+            ReadError::BadFile { observation, remedy_for_node } => advise(observation, remedy_for_node),
+        }
+    }
+}
+
+impl fmt::Display for ReadError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ReadError::Io { path, error } => write!(f, "cannot read {path} ({error})"),
+            ReadError::BadFile { observation, .. } => f.write_str(observation),
+        }
+    }
 }
 
 /// Why a file of a running node has failed its check.
@@ -255,7 +284,7 @@ impl Mismatch {
     pub(super) fn restart_message(&self, folder: &dyn Folder, name: &str) -> String {
         match self {
             Mismatch::Changed(evidence) => format!("{}: {RESTART}", describe_change(folder, name, evidence)),
-            Mismatch::Unreadable(error) => cannot_read(folder, name, error),
+            Mismatch::Unreadable(error) => cannot_read(&folder.path(name), error),
         }
     }
 }
@@ -264,9 +293,9 @@ pub(super) fn describe_change(folder: &dyn Folder, name: &str, evidence: &str) -
     format!("{} was deleted, moved or changed while the node was running ({evidence})", folder.path(name))
 }
 
-pub(super) fn cannot_read(folder: &dyn Folder, name: &str, error: &io::Error) -> String {
+pub(super) fn cannot_read(path: &str, error: &io::Error) -> String {
     let remedy = remedies::for_io_error(error);
-    format!("cannot read {} ({error}): {remedy} and start the node again", folder.path(name))
+    format!("cannot read {path} ({error}): {remedy} and start the node again")
 }
 
 /// The error message for a failed write. After a failed fsync nobody knows what is on the disk, so the node stops

@@ -4,6 +4,10 @@
 //! indexes. Raft takes such entries for equal. So the first leader proposes a random *cluster ID*, and takes no write
 //! before it knows the committed one, so that the followers learn it with the first write. From then on, each frame
 //! carries it.
+//!
+//! A cluster that `recover` has founded needs more than a new ID, because a node that doesn't know its own ID follows
+//! anybody, as do all nodes of release 0.1.2. So its ID is also part of its name: `default@0123456789abcdef`. Every
+//! release checks a caller's cluster name first, and takes neither frames nor addresses from one with another name.
 
 use std::fmt;
 use std::sync::Arc;
@@ -12,10 +16,23 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::joining::JoinPoint;
 use super::machine::{ID_KEY, Machine};
-use super::remedies::{FIND_RIGHT_DATA, advise};
+use super::remedies::{RECOVER_CLUSTER, advise};
 use crate::kv::{Command, Request};
-use crate::raft::{Entry, Log};
+use crate::raft::Log;
 use crate::types::{LogIndex, NodeId, excerpt};
+
+/// Comes before the ID in the name of a recovered cluster. A name that an operator chooses can't contain it.
+pub(super) const ID_SEPARATOR: char = '@';
+
+/// The part of a cluster's name that its operator has chosen.
+pub(super) fn chosen_name(cluster: &str) -> &str {
+    cluster.split_once(ID_SEPARATOR).map_or(cluster, |(chosen, _)| chosen)
+}
+
+/// Whether `recover` has founded the cluster with this name.
+pub(super) fn is_recovered(cluster: &str) -> bool {
+    cluster.contains(ID_SEPARATOR)
+}
 
 /// Whose folder it is.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -27,10 +44,35 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
+    /// Whether a node that is started with this identity may use the directory of `owner`. The command line may omit
+    /// the ID of a recovered cluster, so that existing start scripts keep working.
+    pub(super) fn may_open(&self, owner: &Identity) -> bool {
+        let is_same_cluster = self.cluster == owner.cluster || self.cluster == chosen_name(&owner.cluster);
+        self.node == owner.node && is_same_cluster
+    }
+
+    /// Says that `recover` has separated the clusters of this node and another one, if that is so.
+    pub(super) fn separation_from(&self, other: &Identity) -> Option<String> {
+        let is_separated = self.cluster != other.cluster && chosen_name(&self.cluster) == chosen_name(&other.cluster);
+        is_separated.then(|| {
+            format!(
+                "{} belongs to the cluster `{}`, and {} to `{}`. `recover` has separated these clusters, so their \
+                 nodes ignore each other: stop the ones that are left over, or check --peers",
+                other.node,
+                excerpt(&other.cluster),
+                self.node,
+                self.cluster
+            )
+        })
+    }
+
     /// Checks the greeting of a peer `from` that believes it is calling the node `to`. The error tells that peer's
     /// operator why this node won't take its frames.
     pub(crate) fn admit(&self, from: &Identity, to: NodeId) -> Result<(), String> {
         let Identity { node, cluster, founders } = self;
+        if let Some(separation) = self.separation_from(from) {
+            return Err(separation);
+        }
         if from.cluster != *cluster {
             let other = excerpt(&from.cluster);
             return Err(format!("it belongs to the cluster `{cluster}`, not `{other}`: check --cluster and --peers"));
@@ -44,7 +86,7 @@ impl Identity {
                  only copy of your data",
                 from.node, from.founders
             );
-            return Err(advise(observation, FIND_RIGHT_DATA));
+            return Err(advise(observation, RECOVER_CLUSTER));
         }
         Ok(())
     }
@@ -62,7 +104,7 @@ pub(super) fn different_ids(node: NodeId, own: impl fmt::Display, peer: NodeId, 
     let observation = format!(
         "{peer} has the cluster ID {theirs} and {node} has {own}, and either may have the only copy of your data"
     );
-    advise(observation, FIND_RIGHT_DATA)
+    advise(observation, RECOVER_CLUSTER)
 }
 
 /// What a node learns once, and must remember besides the state of Raft.
@@ -89,17 +131,35 @@ impl ClusterId {
         Request::without_client(Command::Put { key: ID_KEY.into(), value: self.to_string().into() })
     }
 
+    /// The ID that `request` proposes, if it is such a write.
+    pub(super) fn proposed_by(request: &Request) -> Option<ClusterId> {
+        match &request.command {
+            Command::Put { key, value } if **key == *ID_KEY => Some(ClusterId::from_stored(value)),
+            _ => None,
+        }
+    }
+
+    /// The name of the cluster with this ID that `recover` founds from the cluster `former`.
+    pub(super) fn recovered_name(self, former: &str) -> String {
+        format!("{}{ID_SEPARATOR}{self}", chosen_name(former))
+    }
+
     /// The index of the entry that proposed this ID, unless `log` lacks it.
     pub(super) fn index_in(self, log: &Log) -> Option<LogIndex> {
         let proposal = self.proposal();
-        let mut indexes = (log.base().index.0 + 1..=log.last_index().0).map(LogIndex);
-        indexes.find(|index| log.get(*index).and_then(Entry::request) == Some(&proposal))
+        let (index, _) = log.numbered_entries().find(|(_, entry)| entry.request() == Some(&proposal))?;
+        Some(index)
     }
 
     /// The committed ID, if the state machine has applied a proposal.
     pub(super) fn of(machine: &Machine) -> Option<ClusterId> {
         let Ok(Some(hex)) = machine.get(&ID_KEY.into()) else { return None };
-        Some(ClusterId(u64::from_str_radix(&hex, 16).unwrap_or_default()))
+        Some(ClusterId::from_stored(&hex))
+    }
+
+    /// Parses the value that the store has under [`ID_KEY`].
+    pub(super) fn from_stored(hex: &str) -> ClusterId {
+        ClusterId(u64::from_str_radix(hex, 16).unwrap_or_default())
     }
 }
 

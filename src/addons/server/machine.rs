@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{ClientResult, IfExists, RequestError, WITH_ID};
 use crate::kv::{Command, KvError, Request};
+use crate::raft::Disk;
 use crate::rng::StableHasher;
 use crate::types::Text;
 
@@ -54,6 +55,9 @@ struct Lookup {
 /// The data of a snapshot: `writes_with_id`, the keys with their values, and the outcomes.
 type Encoded<'a> = (u64, Vec<(&'a str, &'a str)>, Vec<Remembered>);
 
+/// The data of a snapshot can't be decoded. It has passed its checksums, so another release must have written it.
+pub(super) struct Unreadable;
+
 #[derive(Clone, Copy, Serialize, Deserialize)]
 struct Remembered {
     id: u64,
@@ -87,6 +91,13 @@ impl Executed {
 /// Identifies the content of a write. A put that overwrites differs from one that doesn't.
 fn digest(request: &Request) -> u64 {
     request.digest() ^ u64::from(request.overwrites())
+}
+
+fn request_id(request: &Request) -> Option<u64> {
+    match request.origin {
+        Some((WITH_ID, id)) => Some(id),
+        _ => None,
+    }
 }
 
 fn shard(hash: u64) -> usize {
@@ -149,14 +160,9 @@ impl Machine {
 
     /// Executes a committed request. If its request ID was seen before, returns the earlier outcome instead.
     pub(super) fn apply(&mut self, request: &Request) -> Executed {
-        let id = match request.origin {
-            Some((WITH_ID, id)) => Some(id),
-            _ => None,
-        };
-        if let Some(id) = id
-            && let Some(earlier) = self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)
-        {
-            return earlier.outcome;
+        let id = request_id(request);
+        if let Some(earlier) = id.and_then(|id| self.earlier_outcome(id)) {
+            return earlier;
         }
         let is_ok = self.execute(&request.command, IfExists::from_overwrites(request.overwrites()));
         let outcome = Executed { digest: digest(request), is_ok };
@@ -164,6 +170,11 @@ impl Machine {
             self.remember(id, outcome);
         }
         outcome
+    }
+
+    fn earlier_outcome(&self, id: u64) -> Option<Executed> {
+        let earlier = self.outcomes[shard(id)].iter().find(|earlier| earlier.id == id)?;
+        Some(earlier.outcome)
     }
 
     /// Stores the outcome for a request ID, and drops the expired outcomes of the same shard.
@@ -215,6 +226,39 @@ impl Machine {
     /// Whether [`Machine::decode`] would succeed. It copies no key and no value.
     pub(super) fn is_readable(bytes: &[u8]) -> bool {
         postcard::from_bytes::<Encoded<'_>>(bytes).is_ok()
+    }
+
+    /// The value of one key in the data of a snapshot, without decoding the others. Fails if the data is unreadable.
+    pub(super) fn find_encoded<'a>(bytes: &'a [u8], key: &str) -> Result<Option<&'a str>, Unreadable> {
+        let (_, pairs, _): Encoded<'_> = postcard::from_bytes(bytes).map_err(|_| Unreadable)?;
+        Ok(pairs.into_iter().find(|(candidate, _)| *candidate == key).map(|(_, value)| value))
+    }
+
+    /// The state after every entry on `disk`, whether it is committed or not. Fails if the snapshot is unreadable.
+    pub(super) fn after_all_entries(disk: Disk) -> Result<Machine, Unreadable> {
+        let mut machine = match disk.snapshot() {
+            Some(snapshot) => Machine::decode(&snapshot.data).ok_or(Unreadable)?,
+            None => Machine::default(),
+        };
+        // The store grows below, so free the snapshot's data first.
+        let log = disk.log().clone();
+        drop(disk);
+        for request in log.numbered_entries().filter_map(|(_, entry)| entry.request()) {
+            machine.apply(request);
+        }
+        Ok(machine)
+    }
+
+    /// Whether this write has left its mark: its request ID is remembered, or its key is as the write would leave it.
+    pub(super) fn reflects(&self, request: &Request) -> bool {
+        if let Some(outcome) = request_id(request).and_then(|id| self.earlier_outcome(id)) {
+            return outcome.digest == digest(request);
+        }
+        match &request.command {
+            Command::Put { key, value } => self.get(key) == Ok(Some(value.clone())),
+            Command::Delete { key } => !self.find(key).exists,
+            Command::Get { .. } | Command::Noop => true,
+        }
     }
 
     pub(super) fn decode(bytes: &[u8]) -> Option<Machine> {

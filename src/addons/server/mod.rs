@@ -47,11 +47,13 @@
 //! | `snapshots.rs`, `transfers.rs` | when to take a snapshot; how to send one quickly |
 //! | `storage/`, `files.rs`, `record.rs` | log and snapshot; the form of a file; of a record |
 //! | `digests.rs`, `identity.rs`, `joining.rs`, `synced.rs` | the four guards |
+//! | `recovery/` | founds a new cluster from the directories of stopped nodes |
 //! | `remedies.rs` | the advice in error messages |
 //! | `wire.rs` | the frames between nodes |
 //! | `status.rs`, `metrics.rs`, `watch.rs` | what a node tells its operator, Prometheus and the page |
 //! | `node/` | the command `node`: sockets, routes, threads and the real folder |
 //! | `cluster/` | the command `cluster`, which starts several nodes and serves their page |
+//! | `offline/` | the commands `recover` and `dump`, which read the directories of stopped nodes |
 
 mod backlog;
 mod digests;
@@ -63,6 +65,7 @@ mod machine;
 mod metrics;
 mod reads;
 pub(crate) mod record;
+mod recovery;
 mod remedies;
 mod replica;
 mod settings;
@@ -80,6 +83,7 @@ mod writes;
 // The commands.
 pub(crate) mod cluster;
 pub(crate) mod node;
+pub(crate) mod offline;
 
 use std::time::Duration;
 

@@ -19,10 +19,9 @@ pub(super) const USE_LAST_DIRECTORY: Procedure = Procedure("Restart from the las
 pub(super) const REPLACE_DISK: Procedure = Procedure("Replace a disk");
 /// For a directory that `cluster` misses.
 pub(super) const REPAIR_LOCAL_CLUSTER: Procedure = Procedure("Repair a local cluster");
-/// For nodes that contradict each other. Either side may be right.
-pub(super) const FIND_RIGHT_DATA: Procedure = Procedure("Find the right data");
-pub(super) const RECOVER_WITHOUT_MAJORITY: Procedure = Procedure("Recover without a majority");
-pub(super) const RESOLVE_STOP: Procedure = Procedure("When a node stays stopped");
+/// For a cluster without a majority, and for nodes that contradict each other, of which either may be right.
+pub(super) const RECOVER_CLUSTER: Procedure = Procedure("Recover a cluster");
+const RESOLVE_STOP: Procedure = Procedure("When a node stays stopped");
 
 /// The remedy if a file was changed that the next start writes anew.
 pub(super) const RESTART: &str = "the node does not need that file to recover, so start it again";
@@ -34,6 +33,13 @@ pub(super) fn advise(observation: impl Display, Procedure(title): Procedure) -> 
         "{observation}. Keep every data directory, and follow \"{title}\" in the manual \
          (docs/real-cluster/operations.md#{anchor})"
     )
+}
+
+/// The whole message about a node that stays stopped.
+pub(super) fn advise_on_stop(observation: impl Display) -> String {
+    let Procedure(recovery) = RECOVER_CLUSTER;
+    let advice = advise(observation, RESOLVE_STOP);
+    format!("{advice}, or \"{recovery}\" if logs differ or no majority is left")
 }
 
 /// The observation in the reason of a `stopped` file. Release 0.1.5 stored advice after it, which could lose writes.

@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 
-use super::files::{File, Folder, Mismatch, OTHER_CONTENT, lost, misplaced};
+use super::files::{File, Folder, Mismatch, OTHER_CONTENT, ReadError};
 use super::record;
 
 pub(super) const NAME: &str = "synced";
@@ -26,12 +26,12 @@ pub(super) struct Mark {
 
 impl Mark {
     /// Checks the log at `path`, which is intact up to `found`, against this mark.
-    pub(super) fn check(self, path: &str, found: Mark) -> Result<(), String> {
+    pub(super) fn check(self, path: &str, found: Mark) -> Result<(), ReadError> {
         if found.generation < self.generation {
-            Err(misplaced(path, "is an old copy"))
+            Err(ReadError::misplaced(path, "is an old copy"))
         } else if found.generation == self.generation && found.length < self.length {
             let problem = format!("is damaged or truncated near byte {} (it had {} bytes)", found.length, self.length);
-            Err(lost(path, &problem))
+            Err(ReadError::lost(path, &problem))
         } else {
             Ok(())
         }

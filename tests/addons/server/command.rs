@@ -233,3 +233,19 @@ fn a_first_run_that_was_interrupted_is_completed() {
     client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
     assert!(!was_started_to_join(&mut cluster, "n2") && !was_started_to_join(&mut cluster, "n3"));
 }
+
+#[test]
+fn a_cluster_that_has_lost_its_majority_is_recovered_and_then_repaired() {
+    let folder = temporary_folder();
+    let mut cluster = shell(folder.path(), "cluster --data demo --nodes 2");
+    client(&mut cluster, "n2 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
+    stop(cluster);
+    std::fs::remove_dir_all(folder.path().join("demo/n1")).unwrap();
+    let report = recover(&[&folder.path().join("demo")], folder.path(), "n1=localhost:1,n2=localhost:2,n3=localhost:3");
+    let (_, options) = report.split_once("raft-playground cluster ").unwrap();
+
+    std::fs::remove_dir_all(folder.path().join("new/n3")).unwrap();
+    let mut cluster = shell(folder.path(), &format!("cluster {options}"));
+    client(&mut cluster, "n1 listens").expect("DELETE /v1/members/n3 → 200\nPUT /v1/members/n3 → 200");
+    client(&mut cluster, "n3 listens").expect("GET /v1/keys/x → 200 \"7\"");
+}

@@ -93,6 +93,50 @@ pub(crate) fn command(program: &str) -> Command {
     command
 }
 
+/// A command that runs `script` in `directory`, and finds the program on its PATH.
+pub(crate) fn shell_in(directory: &Path, script: &str) -> Command {
+    let programs = Path::new(PROGRAM).parent().unwrap().display();
+    let mut shell = command("bash");
+    shell.args(["-c", script]).current_dir(directory);
+    shell.env("PATH", format!("{programs}:{}", std::env::var("PATH").unwrap()));
+    shell
+}
+
+/// Runs `recover` with the output `new` in `parent`, and returns its report.
+#[track_caller]
+pub(crate) fn recover(directories: &[&Path], parent: &Path, peers: &str) -> String {
+    let mut recover = command(PROGRAM);
+    recover.arg("recover").args(directories).arg("--out").arg(parent.join("new")).args(["--peers", peers]);
+    let output = recover.output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
+
+/// The commands in a report of `recover` that start one node each.
+pub(crate) fn start_commands(report: &str) -> impl Iterator<Item = &str> {
+    report.lines().map(str::trim).filter(|line| line.starts_with("raft-playground node "))
+}
+
+pub(crate) fn start_as_printed(report: &str) -> Vec<Started> {
+    let nodes: Vec<_> = start_commands(report).map(Started::from_command).collect();
+    assert!(!nodes.is_empty(), "{report}");
+    nodes
+}
+
+/// A node that a shell command has started.
+pub(crate) struct Started {
+    pub process: Process,
+    pub client: Client,
+}
+
+impl Started {
+    pub(crate) fn from_command(command: &str) -> Started {
+        let mut process = Process::spawn(&mut shell_in(Path::new("/"), &format!("exec {command}")));
+        let client = Client::new(process.address().unwrap());
+        Started { process, client }
+    }
+}
+
 pub(crate) struct Process {
     child: Child,
     /// Standard output and standard error so far. A reader holds the other reference until its pipe ends.
@@ -159,6 +203,11 @@ impl Process {
         wait_for("the end of a process", || self.ended())
     }
 
+    /// Waits until a node prints its address.
+    fn address(&mut self) -> Result<SocketAddr, Ended> {
+        Ok(self.line_after(" listens at http://")?.split('/').next().unwrap().parse().unwrap())
+    }
+
     /// Waits until it prints `text`, and returns the rest of that line.
     #[track_caller]
     pub(crate) fn line_after(&mut self, text: &str) -> Result<String, Ended> {
@@ -198,7 +247,7 @@ impl Node {
     pub(crate) fn start_with(mut program: Command, id: &str, data: &Path, arguments: &[&str]) -> Result<Node, Ended> {
         program.args(["node", "--end-with-stdin", "--id", id, "--data"]).arg(data).args(arguments);
         let mut process = Process::spawn(&mut program);
-        let address = process.line_after(" listens at http://")?.split('/').next().unwrap().parse().unwrap();
+        let address = process.address()?;
         let arguments = arguments.iter().map(ToString::to_string).collect();
         Ok(Node { id: id.into(), address, data: data.into(), arguments, process })
     }
@@ -327,6 +376,15 @@ impl Cluster {
         let arguments = [&["--peers", &peers], arguments].concat();
         let start = |id: String| Node::start(&id, &folder.path().join(&id), &arguments).unwrap();
         Cluster { nodes: (1..=count).map(|n| start(format!("n{n}"))).collect(), ports, folder }
+    }
+
+    /// The `--peers` that the cluster was started with.
+    pub(crate) fn peers(&self) -> String {
+        self.nodes[0].arguments[1].clone()
+    }
+
+    pub(crate) fn stop_all(&mut self) {
+        self.nodes.iter_mut().for_each(|node| node.kill());
     }
 
     pub(crate) fn client(&self, index: usize) -> Client {

@@ -15,6 +15,7 @@ mod mistakes;
 mod namesakes;
 mod peers;
 mod proxy;
+mod recover;
 mod released;
 mod remedies;
 mod upgrade;

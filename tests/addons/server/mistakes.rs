@@ -1,6 +1,6 @@
 //! Operators' mistakes, as far as they depend on the command line and on the process. The simulation has the rest.
 
-use crate::common::{Cluster, Node, copy_folder, reserve_port, temporary_folder, wait_for};
+use crate::common::{Cluster, Node, copy_folder, recover, reserve_port, start_as_printed, temporary_folder, wait_for};
 
 #[test]
 fn after_two_folders_are_restored_a_node_stops_instead_of_serving_other_data() {
@@ -16,7 +16,7 @@ fn after_two_folders_are_restored_a_node_stops_instead_of_serving_other_data() {
     }
     // With the snapshot, n3 knows that its entry is committed, so the outcome doesn't depend on the terms.
     cluster.client(2).expect("PUT /v1/keys/x?id=monday {\"value\":\"monday\"} → 200\nPOST /v1/snapshot → 200");
-    cluster.nodes.iter_mut().for_each(|node| node.kill());
+    cluster.stop_all();
     for node in &mut cluster.nodes[..2] {
         copy_folder(&copies.path().join(&node.id), &node.data);
         node.restart();
@@ -30,13 +30,14 @@ fn after_two_folders_are_restored_a_node_stops_instead_of_serving_other_data() {
     let stopped = cluster.nodes.iter_mut().position(|node| node.ended().is_some()).unwrap();
     assert!(cluster.nodes[stopped].try_restart().unwrap_err().1.contains("its log differs"));
 
-    // "Find the right data", with n1 and n2 as the suspects. Another node than n3 may have been the one to stop.
-    cluster.nodes.iter_mut().for_each(|node| node.kill());
-    drop(std::fs::remove_file(cluster.nodes[2].data.join("stopped")));
-    cluster.nodes[2].restart();
-    cluster.nodes[0].data.set_extension("new");
-    cluster.nodes[0].restart();
-    cluster.client(0).expect("GET /v1/keys/x → 200 monday");
+    // Either side of the fork may have the more up-to-date log, and the report must show that the other one differs.
+    cluster.stop_all();
+    let directories: Vec<_> = cluster.nodes.iter().map(|node| node.data.as_path()).collect();
+    let report = recover(&directories, copies.path(), &cluster.peers());
+    let mut recovered = start_as_printed(&report);
+    let kept = recovered[0].client.insist("GET", "/v1/keys/x", None).1["value"].clone();
+    let sign = if kept == "monday" { r#"put "x" "tuesday""# } else { "The cluster has forked" };
+    assert!(report.contains(sign), "{kept}: {report}");
 }
 
 #[test]

@@ -39,7 +39,7 @@ fn wait_for_connection(node: &Node, to: &Node) {
 fn expect_refusal(node: &Node, real: &Node, other: &Node, reason: &str) {
     let sentence = format!(
         "two processes are running as {}, so {} keeps the one at {}, {reason}, and rejects the one at {}. \
-         Keep every data directory, and follow \"Find the right data\"",
+         Keep every data directory, and follow \"Recover a cluster\"",
         real.id, node.id, real.address, other.address
     );
     other.wait_for_warning(&sentence);

@@ -7,9 +7,18 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::common::{Node, PATIENCE, copy_folder, reserve_port, temporary_folder, wait_for};
+use crate::common::{Node, PATIENCE, copy_folder, recover, reserve_port, start_as_printed, temporary_folder, wait_for};
 
 const JOINED: &[&str] = &["--cluster", "test", "--peers", "n2=127.0.0.1:0", "--join"];
+
+/// The IDs 1 and 2 are in the snapshot, and 3 is in the log. Each retry gets its first answer, and changes nothing.
+const STORED_REQUESTS: &str = r#"PUT /v1/keys/a?id=1 {"value":"1"} → 200
+    PUT /v1/keys/b?id=2 {"value":"in the snapshot"} → 200
+    DELETE /v1/keys/a?id=3 → 200
+    GET /v1/keys/a → 404
+    GET /v1/keys/b → 200 in the snapshot
+    GET /v1/keys/%C3%BC → 200 in the log
+    GET /v1/health → 200"#;
 
 /// The folder of this name from each release in `tests/released/` that has one.
 fn released(name: &str) -> Vec<PathBuf> {
@@ -38,22 +47,31 @@ fn the_folder_of_each_release_opens_whole() {
     for stored in released("node") {
         let folder = copy_of(&stored);
         let node = Node::start("n2", folder.path(), JOINED).unwrap();
-        // The IDs 1 and 2 are in the snapshot, and 3 is in the log. Each retry gets its first answer, and changes nothing.
-        node.client().expect(
-            r#"PUT /v1/keys/a?id=1 {"value":"1"} → 200
-            PUT /v1/keys/b?id=2 {"value":"in the snapshot"} → 200
-            DELETE /v1/keys/a?id=3 → 200
-            GET /v1/keys/a → 404
-            GET /v1/keys/b → 200 in the snapshot
-            GET /v1/keys/%C3%BC → 200 in the log
-            GET /v1/health → 200"#,
-        );
+        node.client().expect(STORED_REQUESTS);
         let status = node.status();
         let expected = stored_status(&stored);
         for field in ["cluster_id", "keys", "voters", "learners"] {
             assert_eq!(status[field], expected[field], "{field} in {stored:?}");
         }
     }
+}
+
+#[test]
+fn a_cluster_is_recovered_from_the_folder_of_each_release() {
+    let recover_and_expect = |stored: &Path, script: &str| {
+        let folder = temporary_folder();
+        let report = recover(&[stored], folder.path(), "n1=127.0.0.1:0");
+        start_as_printed(&report)[0].client.expect(script);
+    };
+    for stored in released("node") {
+        recover_and_expect(&stored, STORED_REQUESTS);
+    }
+    for stored in released("stopped-node") {
+        let keys = &stored_status(&stored)["keys"];
+        recover_and_expect(&stored, &format!("GET /v1/health → 200\nGET /v1/status → 200 \"keys\":{keys},"));
+    }
+    let release_0_1_2 = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/node-1");
+    recover_and_expect(&release_0_1_2, "PUT /v1/keys/a?id=2 {\"value\":\"1\"} → 409\nGET /v1/keys/a → 200 again");
 }
 
 /// Without the mark in `synced`, the missing byte would pass for a torn write.

@@ -1,5 +1,5 @@
 //! What nodes advise is safe, and the procedures in docs/real-cluster/operations.md work. `command.rs` follows
-//! the one for a local cluster.
+//! the one for a local cluster, and `recover.rs` has more about recovery.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -78,10 +78,6 @@ fn expect_to_stay_stopped(node: &mut Node, reason: &str) {
     expect_refusal(node, node.data.join("stopped").to_str().unwrap());
 }
 
-fn stop_all(cluster: &mut Cluster) {
-    cluster.nodes.iter_mut().for_each(|node| node.kill());
-}
-
 /// Starts a node with `--join` and an empty directory, and adds it through `member`.
 fn add_node(member: &Node, id: &str, peers: &str) -> Node {
     let data = member.data.with_file_name(format!("{id}-new"));
@@ -125,6 +121,14 @@ fn grown_cluster() -> (Cluster, String) {
     (cluster, peers)
 }
 
+/// "Recover a cluster". The nodes must be stopped.
+fn recover_and_expect(directories: &[&Path], peers: &str, script: &str) {
+    let folder = temporary_folder();
+    for node in &mut start_as_printed(&recover(directories, folder.path(), peers)) {
+        node.client.expect(script);
+    }
+}
+
 #[track_caller]
 fn expect_everywhere(cluster: &Cluster, script: &str) {
     for node in &cluster.nodes {
@@ -149,59 +153,50 @@ fn a_write_that_a_stand_in_has_acknowledged_survives() {
     let mut cluster = Cluster::start(3, &[]);
     cluster.client(2).expect(WRITE_OLD);
     cluster.client(2).expect("POST /v1/snapshot → 200");
-    stop_all(&mut cluster);
+    cluster.stop_all();
     let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
     let original = start_stand_in(n1);
     n3.restart();
     n3.client().expect(WRITE_NEW);
 
-    // "Find the right data". With its original directory, n1 could now elect n2, and neither has the write.
+    // With its original directory, n1 could now elect n2, and neither has the write.
     n1.kill();
     n3.kill();
-    n2.restart();
-    n3.restart();
-    replace_disk(n1, n2, &n2.arguments[1]);
-    expect_everywhere(&cluster, "GET /v1/keys/x → 200 new");
+    recover_and_expect(&[&original, &n1.data, &n2.data, &n3.data], &n2.arguments[1], "GET /v1/keys/x → 200 new");
 
     // Omitting `--join` would get past this refusal, and start an old copy.
-    cluster.nodes[0].data = original;
-    expect_refusal(&mut cluster.nodes[0], &advice("Restart from the last directory"));
+    n1.data = original;
+    n1.arguments.push("--join".into());
+    expect_refusal(n1, &advice("Restart from the last directory"));
 }
 
 #[test]
 fn the_writes_of_both_sides_survive_after_two_added_nodes_have_founded_a_cluster() {
     let (mut cluster, peers) = grown_cluster();
-    stop_all(&mut cluster);
+    cluster.stop_all();
     for node in &mut cluster.nodes {
         node.arguments = vec!["--peers".into(), peers.clone()];
     }
     let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
-    let original = start_stand_in(n2);
+    start_stand_in(n2);
     start_stand_in(n3);
     n2.client().expect(WRITE_STRAY);
     n3.client().expect(READ_STRAY);
     n1.restart();
     for node in [&n1, &n2, &n3] {
-        node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Find the right data")));
+        node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Recover a cluster")));
     }
 
-    // The suspects are the majority, so that procedure leads to "Recover without a majority".
-    n2.client().expect(READ_STRAY);
-    n2.kill();
-    n3.kill();
-    n1.restart();
-    n2.data = original;
-    n2.restart();
-    n2.client().expect("GET /v1/health → 200");
-    replace_disk(n3, n1, &peers);
-    n1.client().expect(WRITE_STRAY);
-    expect_everywhere(&cluster, &format!("GET /v1/keys/x → 200 old\n{READ_STRAY}"));
+    cluster.stop_all();
+    let [n1, n2, n3] = &cluster.nodes[..] else { unreachable!() };
+    recover_and_expect(&[&n1.data], &peers, "GET /v1/keys/x → 200 old");
+    recover_and_expect(&[&n2.data, &n3.data], &peers, READ_STRAY);
 }
 
 #[test]
 fn the_writes_of_both_sides_survive_after_the_only_founder_was_wiped() {
     let (mut cluster, peers) = grown_cluster();
-    stop_all(&mut cluster);
+    cluster.stop_all();
     let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
     start_stand_in(n1);
     n1.client().expect(WRITE_STRAY);
@@ -209,17 +204,13 @@ fn the_writes_of_both_sides_survive_after_the_only_founder_was_wiped() {
     n3.restart();
     n2.client().expect(WRITE_NEW);
     for node in [&n1, &n2, &n3] {
-        node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Find the right data")));
+        node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Recover a cluster")));
     }
 
-    n1.client().expect(READ_STRAY);
-    n1.kill();
-    n3.kill();
-    n2.restart();
-    n3.restart();
-    replace_disk(n1, n2, &peers);
-    n2.client().expect(WRITE_STRAY);
-    expect_everywhere(&cluster, &format!("GET /v1/keys/x → 200 new\n{READ_STRAY}"));
+    cluster.stop_all();
+    let [n1, n2, n3] = &cluster.nodes[..] else { unreachable!() };
+    recover_and_expect(&[&n1.data], &peers, READ_STRAY);
+    recover_and_expect(&[&n2.data, &n3.data], &peers, "GET /v1/keys/x → 200 new");
 }
 
 #[test]
@@ -240,10 +231,9 @@ fn a_cluster_of_two_recovers_from_damage_to_one() {
     let [n1, n2] = &mut cluster.nodes[..] else { unreachable!() };
     n2.client().expect(WRITE_NEW);
     damage_log(n2);
-    expect_error(n1, "DELETE", "/v1/members/n2", &advice("Recover without a majority"));
-    n1.restart();
-    start_stand_in(n2);
-    expect_everywhere(&cluster, "GET /v1/keys/x → 200 new");
+    expect_error(n1, "DELETE", "/v1/members/n2", &advice("Recover a cluster"));
+    n1.kill();
+    recover_and_expect(&[&n1.data], &n1.arguments[1], "GET /v1/keys/x → 200 new");
 }
 
 #[test]
@@ -278,7 +268,8 @@ fn a_stop_marker_of_release_0_1_5_counts_but_its_advice_is_not_repeated() {
         let marker = format!("raft-playground stopped 1\n{observation}{former_advice}\n");
         fs::write(folder.path().join("stopped"), marker).unwrap();
         let (status, why) = Node::start("n1", folder.path(), &["--peers=n1=127.0.0.1:0"]).err().unwrap();
-        let ending = format!("{observation}{}\n", advice("When a node stays stopped"));
+        let recovery = "or \"Recover a cluster\" if logs differ or no majority is left";
+        let ending = format!("{observation}{}, {recovery}\n", advice("When a node stays stopped"));
         assert!(status == Some(2) && why.ends_with(&ending), "{why}");
     }
 }
@@ -311,61 +302,6 @@ fn a_node_whose_directory_is_moved_stays_stopped_until_it_is_back() {
     fs::rename(&moved, &node.data).unwrap();
     node.restart();
     node.client().expect("GET /v1/keys/x → 200 old");
-}
-
-#[test]
-fn a_backup_of_hard_links_is_restored_without_its_marks() {
-    let mut cluster = Cluster::start(3, &[]);
-    cluster.client(0).expect(WRITE_OLD);
-    cluster.client(0).expect("POST /v1/snapshot → 200");
-    stop_all(&mut cluster);
-    for node in &mut cluster.nodes {
-        let backup = node.data.with_extension("backup");
-        fs::create_dir(&backup).unwrap();
-        for file in fs::read_dir(&node.data).unwrap().map(Result::unwrap) {
-            fs::hard_link(file.path(), backup.join(file.file_name())).unwrap();
-        }
-        node.restart();
-    }
-    cluster.client(0).expect(WRITE_NEW);
-    cluster.client(0).expect("POST /v1/snapshot → 200");
-
-    stop_all(&mut cluster);
-    for node in &mut cluster.nodes {
-        copy_folder(&node.data.with_extension("backup"), &node.data);
-        expect_refusal(node, "wal is an old copy");
-        fs::remove_file(node.data.join("synced")).unwrap();
-        node.restart();
-    }
-    (0..3).for_each(|node| cluster.client(node).expect("GET /v1/keys/x → 200 old"));
-}
-
-#[test]
-fn the_backup_of_one_node_is_restored_after_the_cluster_has_grown() {
-    let mut cluster = Cluster::start(1, &[]);
-    let ports = [reserve_port(), reserve_port()];
-    let n1 = &mut cluster.nodes[0];
-    let alone = n1.arguments[1].clone();
-    let grown = format!("{alone},n2={},n3={}", ports[0].address, ports[1].address);
-    let backup = n1.data.with_extension("backup");
-    n1.client().expect(WRITE_OLD);
-    n1.kill();
-    copy_folder(&n1.data, &backup);
-    n1.restart();
-    let added = ["n2", "n3"].map(|id| add_node(n1, id, &grown));
-    n1.client().expect(WRITE_NEW);
-
-    drop(added);
-    n1.kill();
-    copy_folder(&backup, &n1.data);
-    n1.arguments[1].clone_from(&grown);
-    expect_refusal(n1, "but --peers also lists n2 n3");
-    n1.arguments[1] = alone;
-    n1.restart();
-    let added = ["n2", "n3"].map(|id| add_node(n1, id, &grown));
-    n1.arguments[1] = grown;
-    n1.restart();
-    added.iter().for_each(|node| node.client().expect("GET /v1/keys/x → 200 old"));
 }
 
 #[test]

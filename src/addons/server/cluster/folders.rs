@@ -1,7 +1,7 @@
 //! The folder of `cluster`, with one for each node. A node whose folder is lost must not begin anew as a member, since
 //! it has forgotten its votes. A small file tells such a node from one that an interrupted first run has never started.
 
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,7 @@ use crate::addons::server::node::folder;
 use crate::addons::server::remedies::{REPAIR_LOCAL_CLUSTER, advise, cannot_use};
 use crate::host::private_files;
 use crate::sim::Refused;
-use crate::types::{MAX_NODES, NodeId};
+use crate::types::{MAX_NODES, NodeId, NodeSet};
 
 const FOUNDING: &str = "founding.json";
 const FORMAT: u32 = 1;
@@ -23,6 +23,15 @@ struct Founding {
     nodes: u8,
     /// The nodes from n1 to this number have had a log.
     started: u8,
+    /// The cluster's name, if `recover` has founded it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cluster: Option<String>,
+}
+
+/// Records that `recover` has written the directories of `nodes` into `directory`, so that `cluster` can start them.
+pub(in crate::addons::server) fn note_recovered(directory: &Path, cluster: &str, nodes: NodeSet) -> io::Result<()> {
+    let last = nodes.iter().last().map_or(0, |last| last.0);
+    Founding { format: FORMAT, nodes: last, started: last, cluster: Some(cluster.into()) }.write(directory)
 }
 
 impl Founding {
@@ -42,6 +51,12 @@ impl Founding {
                 Err(Refused(advise(observation, REPAIR_LOCAL_CLUSTER)))
             }
         }
+    }
+
+    fn write(&self, directory: &Path) -> io::Result<()> {
+        std::fs::create_dir_all(directory)?;
+        private_files::replace(&directory.join(FOUNDING), json!(self).to_string().as_bytes())?;
+        Ok(())
     }
 }
 
@@ -68,10 +83,11 @@ impl Folders {
                     format!("a cluster has run in {}, but all its nodes' files are missing", path.display());
                 return Err(Refused(advise(observation, REPAIR_LOCAL_CLUSTER)));
             }
-            None => Founding { format: FORMAT, nodes, started: 0 },
+            None => Founding { format: FORMAT, nodes, started: 0, cluster: None },
             Some(NodeId(last)) => {
                 // Earlier releases wrote no file, and somebody may have put the directory of an added node here.
-                let inferred = Founding { format: FORMAT, nodes: last, started: last };
+                let cluster = stored.as_ref().and_then(|stored| stored.cluster.clone());
+                let inferred = Founding { format: FORMAT, nodes: last, started: last, cluster };
                 let founding = stored.filter(|stored| stored.nodes >= last).unwrap_or(inferred);
                 if nodes != founding.nodes && nodes != last {
                     let path = path.display();
@@ -86,6 +102,11 @@ impl Folders {
         let folders = Folders { path: path.into(), founding };
         folders.save()?;
         Ok(folders)
+    }
+
+    /// The name of the cluster, unless it has the default one.
+    pub(super) fn cluster(&self) -> Option<&str> {
+        self.founding.cluster.as_deref()
     }
 
     pub(super) fn of(&self, id: NodeId) -> PathBuf {
@@ -108,9 +129,6 @@ impl Folders {
     }
 
     fn save(&self) -> Result<(), Refused> {
-        let unusable = |error| Refused(cannot_use(&self.path, &error));
-        std::fs::create_dir_all(&self.path).map_err(unusable)?;
-        let content = json!(self.founding).to_string();
-        private_files::replace(&self.path.join(FOUNDING), content.as_bytes()).map(drop).map_err(unusable)
+        self.founding.write(&self.path).map_err(|error| Refused(cannot_use(&self.path, &error)))
     }
 }

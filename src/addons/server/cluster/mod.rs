@@ -16,6 +16,8 @@ mod lost;
 mod processes;
 mod relay;
 
+pub(super) use folders::note_recovered;
+
 use std::convert::Infallible;
 use std::ffi::OsString;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -130,8 +132,11 @@ impl Cluster {
         addresses: &Addresses,
         secret: &Secret,
     ) -> Result<LostNodes, Refused> {
-        let arguments = self.shared_arguments(addresses)?;
+        let mut arguments = self.shared_arguments(addresses)?;
         let mut folders = Folders::open(folder, self.nodes)?;
+        if let Some(name) = folders.cluster() {
+            arguments.extend(["--cluster".into(), name.into()]);
+        }
         let mut lost = LostNodes { arguments: arguments.clone(), ..LostNodes::default() };
 
         let mut running = Vec::new();
@@ -236,8 +241,7 @@ impl Cluster {
 
     /// The command-line options that all nodes get.
     fn shared_arguments(&self, addresses: &Addresses) -> Result<Vec<OsString>, Refused> {
-        let peers: Vec<_> = addresses.iter().map(|(id, address)| format!("{id}={address}")).collect();
-        let mut arguments: Vec<OsString> = vec!["--peers".into(), peers.join(",").into()];
+        let mut arguments: Vec<OsString> = vec!["--peers".into(), access::format_addresses(addresses).into()];
         if let Some(file) = &self.secret.secret_file {
             // Each node reads the file itself, and a user may restart one from another working directory.
             let Some(absolute) = file.canonicalize().ok().filter(|file| file.is_file()) else {

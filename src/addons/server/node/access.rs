@@ -65,6 +65,12 @@ pub(in crate::addons::server) fn parse_addresses(text: &str) -> Result<Addresses
     Ok(addresses)
 }
 
+/// The list that [`parse_addresses`] reads.
+pub(in crate::addons::server) fn format_addresses(addresses: &Addresses) -> String {
+    let pairs: Vec<_> = addresses.iter().map(|(id, address)| format!("{id}={address}")).collect();
+    pairs.join(",")
+}
+
 #[derive(Args)]
 pub(in crate::addons::server) struct SecretArgs {
     /// File containing the secret that nodes and clients share (or set RAFT_PLAYGROUND_SECRET)

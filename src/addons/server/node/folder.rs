@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use crate::addons::server::remedies::cannot_use;
-use crate::addons::server::storage::USED_FOLDER_FILES;
+use crate::addons::server::storage::{PARTIAL, USED_FOLDER_FILES};
 use crate::addons::server::{File, Folder, Stat};
 use crate::host::private_files::{self, Lock};
 
@@ -16,28 +16,67 @@ pub(in crate::addons::server) fn is_new(path: &Path) -> bool {
     USED_FOLDER_FILES.iter().all(|name| fs::metadata(path.join(name)).is_err_and(means_missing))
 }
 
-pub(super) struct LockedFolder {
+/// The name under which `recover` writes its output `path`. Returns `None` if that can't be told from `path` itself.
+pub(in crate::addons::server) fn unfinished_name(path: &Path) -> Option<PathBuf> {
+    let mut name = path.file_name().filter(|_| !is_unfinished(path))?.to_owned();
+    name.push(PARTIAL);
+    Some(path.with_file_name(name))
+}
+
+/// Whether a data directory is part of an output that `recover` hasn't finished.
+pub(in crate::addons::server) fn is_unfinished_recovery(path: &Path) -> bool {
+    let resolved = path.canonicalize().or_else(|_| std::path::absolute(path));
+    resolved.is_ok_and(|path| path.parent().is_some_and(is_unfinished))
+}
+
+fn is_unfinished(output: &Path) -> bool {
+    output.file_name().is_some_and(|name| name.as_encoded_bytes().ends_with(PARTIAL.as_bytes()))
+}
+
+const LOCK: &str = "lock";
+
+pub(in crate::addons::server) struct LockedFolder {
     path: PathBuf,
     /// For messages, whose reader may not know the node's working directory.
     pub absolute: PathBuf,
-    _lock: Lock,
+    _lock: Option<Lock>,
 }
 
 impl LockedFolder {
-    /// Creates the directory if necessary, and locks it until this value is dropped.
+    /// Opens the directory of a node that is starting.
     pub(super) fn open(path: &Path) -> Result<LockedFolder, String> {
         let absolute = std::path::absolute(path).map_err(|error| cannot_use(path, &error))?;
-        let explain = |error: io::Error| match error.kind() {
-            ErrorKind::WouldBlock => {
-                format!("another node is running in {}: check --data, or stop that node first", absolute.display())
-            }
+        let name = absolute.display();
+        if is_unfinished_recovery(path) {
+            return Err(format!("{name} is the unfinished output of `recover`: run that command again"));
+        }
+        LockedFolder::create(path).map_err(|error| match error.kind() {
+            ErrorKind::WouldBlock => format!(
+                "another node is running in {name}, or `recover` or `dump` is reading it: check --data, or stop that \
+                 process first"
+            ),
             _ => cannot_use(&absolute, &error),
-        };
-        private_files::create_folder(path).map_err(explain)?;
+        })
+    }
+
+    /// Creates the directory if necessary, and locks it until this value is dropped.
+    pub(in crate::addons::server) fn create(path: &Path) -> io::Result<LockedFolder> {
+        private_files::create_folder(path)?;
         // Even a directory that has files may be new, because somebody may just have copied or moved it here.
-        private_files::sync_ancestors(path).map_err(explain)?;
-        let lock = Lock::exclusive(&path.join("lock")).map_err(explain)?;
-        Ok(LockedFolder { path: path.into(), absolute, _lock: lock })
+        private_files::sync_ancestors(path)?;
+        let lock = Lock::exclusive(&path.join(LOCK))?;
+        Ok(LockedFolder { path: path.into(), absolute: std::path::absolute(path)?, _lock: Some(lock) })
+    }
+
+    /// Opens a directory without changing it. Fails with `WouldBlock` if a node is running there.
+    pub(in crate::addons::server) fn open_to_read(path: &Path) -> io::Result<LockedFolder> {
+        let lock = match Lock::shared(&path.join(LOCK)) {
+            Ok(lock) => Some(lock),
+            // A copy may have been made without this empty file.
+            Err(error) if error.kind() == ErrorKind::NotFound => None,
+            Err(error) => return Err(error),
+        };
+        Ok(LockedFolder { path: path.into(), absolute: std::path::absolute(path)?, _lock: lock })
     }
 }
 
@@ -91,7 +130,7 @@ impl Folder for LockedFolder {
 
     fn sync(&self) -> io::Result<()> {
         // The parent of any file in it is the directory itself.
-        private_files::sync_parent(&self.path.join("lock"))
+        private_files::sync_parent(&self.path.join(LOCK))
     }
 }
 

@@ -15,12 +15,14 @@
 //! | `http/` | the routes for clients and operators |
 //! | `peers/` | the connections between nodes |
 //! | `access.rs` | addresses, the secret, and who is admitted |
+//! | `joined_cluster.rs` | asks the peers of a joining node for their cluster's name |
 //! | `folder.rs` | the real files behind the storage |
 //! | `log.rs` | what a node prints |
 
 pub(super) mod access;
 pub(super) mod folder;
 mod http;
+mod joined_cluster;
 pub(super) mod log;
 mod peers;
 mod running;
@@ -39,6 +41,7 @@ use std::time::Instant;
 use clap::Args;
 use tokio::net::TcpListener;
 
+use crate::addons::server::identity::{ID_SEPARATOR, chosen_name, is_recovered};
 use crate::addons::server::remedies::{USE_LAST_DIRECTORY, advise};
 use crate::addons::server::{Identity, Replica, Settings, Storage};
 use crate::host::net;
@@ -127,9 +130,19 @@ fn parse_listen(text: &str) -> Result<SocketAddr, &'static str> {
 }
 
 fn parse_name(text: &str) -> Result<String, &'static str> {
+    let chosen = chosen_name(text);
     let is_name =
-        (1..=64).contains(&text.len()) && text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
-    is_name.then(|| text.into()).ok_or("expected 1 to 64 ASCII letters, digits, dots, hyphens or underscores")
+        (1..=64).contains(&chosen.len()) && chosen.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+    if !is_name {
+        return Err("expected 1 to 64 ASCII letters, digits, dots, hyphens or underscores");
+    }
+    let is_id = |id: &str| id.len() == 16 && id.chars().all(|c| matches!(c, '0'..='9' | 'a'..='f'));
+    match text.split_once(ID_SEPARATOR) {
+        Some((_, id)) if !is_id(id) => {
+            Err("only the name of a recovered cluster has an `@`: copy it as `recover` printed it")
+        }
+        _ => Ok(text.into()),
+    }
 }
 
 fn parse_timeout(text: &str) -> Result<Span, String> {
@@ -140,6 +153,12 @@ fn parse_timeout(text: &str) -> Result<Span, String> {
 
 pub(super) fn failed(error: impl Display) -> Refused {
     Refused(format!("cannot start the server: {error}"))
+}
+
+/// The allocator's huge pages would cost a store a fifth more memory, and make it no faster.
+pub(super) fn disable_huge_pages() {
+    #[cfg(target_os = "linux")]
+    let _ = nix::sys::prctl::set_thp_disable(true);
 }
 
 /// Runs a server on this thread, and returns the exit code without waiting for any blocking task.
@@ -181,9 +200,7 @@ impl NodeCommand {
                 std::process::exit(0)
             });
         }
-        // The allocator's huge pages would cost a fifth more memory, and make a node no faster.
-        #[cfg(target_os = "linux")]
-        let _ = nix::sys::prctl::set_thp_disable(true);
+        disable_huge_pages();
         block_on(self.serve())
     }
 
@@ -224,15 +241,19 @@ impl NodeCommand {
         Ok(())
     }
 
-    /// The founders of a cluster are always n1 to some last node, so a new directory needs all of them in `--peers`.
-    fn check_no_gaps(&self, founders: u8) -> Result<(), Refused> {
-        if folder::is_new(&self.data)
-            && let Some(missing) = NodeId::all(founders).find(|id| !self.peers.contains_key(id))
-        {
+    /// Rejects options with which a node must not found a cluster in its new directory.
+    fn check_founding(&self, founders: u8) -> Result<(), Refused> {
+        let folder = self.data.display();
+        if is_recovered(&self.cluster) {
+            let observation =
+                format!("{folder} has no log, but `recover` has written one for each node of `{}`", self.cluster);
+            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
+        }
+        // The founders of a cluster are always n1 to some last node.
+        if let Some(missing) = NodeId::all(founders).find(|id| !self.peers.contains_key(id)) {
             let observation = format!(
                 "--peers is missing {missing}: number the nodes of a new cluster without gaps. If the cluster exists \
-                 already, the problem is that {} has no log",
-                self.data.display()
+                 already, the problem is that {folder} has no log"
             );
             return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
         }
@@ -267,8 +288,8 @@ impl NodeCommand {
         }
     }
 
-    /// Recovers the node's state from its directory, and checks the options against it.
-    fn recover(&self, folder: LockedFolder, identity: Identity) -> Result<(Storage, Replica), Refused> {
+    /// Loads the node's state from its directory, and checks the options against it.
+    fn load(&self, folder: LockedFolder, identity: Identity) -> Result<(Storage, Replica), Refused> {
         let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
         if let Some(warning) = warning {
             log::warn(format!("warning: {warning}"));
@@ -290,12 +311,18 @@ impl NodeCommand {
     async fn serve(&self) -> Result<(), Refused> {
         let id = self.id;
         let secret = self.secret.read()?;
-        let identity = self.identity();
+        let mut identity = self.identity();
         let Some(own) = self.peers.get(&id) else {
             return Err(Refused(format!("--peers does not include this node: add {id}=HOST:PORT")));
         };
-        self.check_no_gaps(identity.founders)?;
+        let is_new = folder::is_new(&self.data);
+        if is_new && !self.join {
+            self.check_founding(identity.founders)?;
+        }
         let address = self.listen_address(own, &secret)?;
+        if is_new && self.join {
+            identity.cluster = joined_cluster::full_name(&identity, &self.peers, &secret).await?;
+        }
 
         let signal = net::signal().map_err(failed)?;
         // By default, reaching the file size limit kills the process without a message. With a handler installed, the
@@ -308,7 +335,7 @@ impl NodeCommand {
         let address_option = if self.listen.is_some() { "--listen" } else { "--peers" };
         let listener = listen(address, address_option)?;
         let bound = listener.local_addr().map_err(failed)?;
-        let (storage, replica) = self.recover(folder, identity)?;
+        let (storage, replica) = self.load(folder, identity)?;
 
         // With port 0 the system chose the port, and peers need to be told the real one.
         let advertised = if own.ends_with(":0") { bound.to_string() } else { own.clone() };

@@ -3,7 +3,7 @@
 
 use super::Replica;
 use crate::addons::server::digests::{self, Follower};
-use crate::addons::server::remedies::{FIND_RIGHT_DATA, advise};
+use crate::addons::server::remedies::{RECOVER_CLUSTER, advise};
 use crate::addons::server::wire::{Extension, Frame, Prefix};
 use crate::types::{LogIndex, NodeId, Term};
 
@@ -46,7 +46,7 @@ impl Replica {
                 "{} is telling {follower} to stop, because their logs differ at or before entry {}. {CAUSE}",
                 self.id, prefix.last
             );
-            self.output.warnings.push(advise(observation, FIND_RIGHT_DATA));
+            self.output.warnings.push(advise(observation, RECOVER_CLUSTER));
         }
     }
 

@@ -6,7 +6,7 @@
 
 use super::Replica;
 use crate::addons::server::identity::Identity;
-use crate::types::{LogIndex, NodeId, NodeSet};
+use crate::types::{NodeId, NodeSet};
 
 impl Replica {
     /// Call this when a greeting or a refusal shows that the node `peer` has a cluster ID.
@@ -46,8 +46,7 @@ impl Replica {
             return false;
         }
         // Release 0.1.2 takes writes without a cluster ID.
-        let log = self.core.log();
-        let mut requests = (1..=log.last_index().0).filter_map(|index| log.get(LogIndex(index))?.request());
+        let mut requests = self.core.log().numbered_entries().filter_map(|(_, entry)| entry.request());
         requests.all(|request| request.origin.is_none())
     }
 }

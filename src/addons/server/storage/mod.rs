@@ -11,23 +11,25 @@
 //! Another program can change the files of a running node. They are therefore checked after each fsync and before its
 //! writes are acknowledged, before a new file replaces an old one, and regularly while the node is idle.
 //!
-//! This file decides what is written when, `new_files.rs` writes whole files and puts them in place, and `recovery.rs`
-//! reads the files back at startup. `stopped.rs` keeps a node from starting after it has stopped to protect data.
+//! This file decides what is written when, `new_files.rs` writes whole files and puts them in place, and `reading.rs`
+//! reads the files back. `stopped.rs` keeps a node from starting after it has stopped to protect data.
 
 mod new_files;
-mod recovery;
+mod reading;
 mod stopped;
 
 use std::sync::Arc;
 use std::time::Instant;
 
-use super::files::{Fingerprint, Folder, Writer, cannot_read};
+use super::files::{Fingerprint, Folder, ReadError, Writer, cannot_read};
 use super::identity::{Facts, Identity};
 use super::synced::{self, Mark, Marker};
 use crate::protocol::Durable;
 use crate::raft::{Disk, Receipt, Snapshot, Write};
 pub(crate) use new_files::Files;
-use recovery::Recovered;
+pub(super) use new_files::write_directory;
+pub(super) use reading::{Contents, read_entries};
+pub(super) use stopped::stop_reason;
 
 const WAL: &str = "wal";
 const SNAPSHOT: &str = "snapshot";
@@ -38,7 +40,7 @@ pub(super) const USED_FOLDER_FILES: [&str; 5] = [WAL, SNAPSHOT, HAS_WAL, synced:
 /// Stands in for a file name in errors about the directory itself.
 const DIRECTORY: &str = "";
 /// The suffix of a file that is still being written, and will be renamed when it is complete.
-const PARTIAL: &str = ".raft-partial";
+pub(super) const PARTIAL: &str = ".raft-partial";
 
 /// The changes that a replica hands to its storage at one time.
 #[derive(Default)]
@@ -77,12 +79,12 @@ impl Storage {
     /// Opens this node's directory, or initializes an empty one. Also returns a warning if it dropped a torn write from
     /// the end of the log.
     pub(crate) fn open(folder: Arc<dyn Folder>, identity: Identity) -> Result<(Storage, Option<String>), String> {
-        let names = folder.names().map_err(|error| cannot_read(&*folder, DIRECTORY, &error))?;
+        let names = folder.names().map_err(|error| cannot_read(&folder.path(DIRECTORY), &error))?;
         stopped::check(&*folder, &names)?;
+        let Contents { owner, disk, facts, generation, snapshot_file, warning, .. } =
+            Contents::for_node(&*folder, identity).map_err(ReadError::for_node)?;
         let mark = synced::read(&*folder);
-        let mut files = Files::new(folder, identity);
-        let Recovered { disk, facts, generation, snapshot_file, warning, .. } =
-            recovery::recover(&mut files, &names, mark)?;
+        let files = Files::new(folder, owner);
 
         // Nothing was changed up to here, so a directory that is rejected stays as it was.
         for leftover in names.iter().filter(|name| new_files::is_partial(name)) {
@@ -142,7 +144,7 @@ impl Storage {
             // `prepare_snapshot` has already written the node's own snapshots, but not one from the leader.
             if let Write::Install { .. } = write {
                 // One fsync is enough here, because the log has to wait for the whole snapshot anyway.
-                self.files.write_snapshot(snapshot, usize::MAX)?;
+                self.files.prepare_snapshot_in_parts(snapshot, usize::MAX)?;
             }
             self.snapshot_file = Some(self.files.replace_snapshot(snapshot.index)?);
             let old_wal = self.rewrite_log()?;

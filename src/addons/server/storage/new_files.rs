@@ -10,6 +10,7 @@ use crate::addons::server::files::{Fingerprint, Folder, Writer, cannot_write};
 use crate::addons::server::identity::{Facts, Identity};
 use crate::addons::server::record;
 use crate::addons::server::synced::{self, Mark, Marker};
+use crate::protocol::Durable;
 use crate::raft::{Disk, Snapshot, Write};
 use crate::types::LogIndex;
 
@@ -28,6 +29,27 @@ fn partial_log() -> String {
 pub(super) fn is_partial(name: &str) -> bool {
     let digits = name.trim_matches(|c: char| !c.is_ascii_digit());
     name == partial_log() || digits.parse().is_ok_and(|index| name == partial_snapshot(LogIndex(index)))
+}
+
+/// Durably fills an empty directory, as if its owner had installed `snapshot` and then stopped.
+pub(in crate::addons::server) fn write_directory(
+    folder: Arc<dyn Folder>,
+    owner: Identity,
+    snapshot: &Arc<Snapshot>,
+    facts: Facts,
+) -> io::Result<()> {
+    let mut disk = Disk::default();
+    disk.write(&Write::TermAndVote { term: snapshot.term, vote: None });
+    disk.write(&Write::Install { term: None, snapshot: snapshot.clone() });
+
+    let files = Files::new(folder.clone(), owner);
+    files.write_snapshot(snapshot, usize::MAX)?;
+    folder.rename(&partial_snapshot(snapshot.index), SNAPSHOT)?;
+    let first_generation = 1;
+    files.prepare_log(&disk, first_generation, facts)?;
+    folder.rename(&partial_log(), WAL)?;
+    folder.create(HAS_WAL)?;
+    folder.sync()
 }
 
 /// A folder with its owner: all that another thread needs to write a snapshot.
@@ -65,27 +87,29 @@ impl Files {
 
     /// Writes a snapshot beside the one in use. [`Write::Compact`] then puts it in its place.
     pub(in crate::addons::server) fn prepare_snapshot(&self, snapshot: &Snapshot) -> Result<(), String> {
-        self.write_snapshot(snapshot, PART_BYTES)
+        self.prepare_snapshot_in_parts(snapshot, PART_BYTES)
     }
 
     /// Writes a snapshot under its temporary name, with an fsync after every `bytes_per_sync` bytes and at the end.
-    pub(super) fn write_snapshot(&self, snapshot: &Snapshot, bytes_per_sync: usize) -> Result<(), String> {
-        let write = || -> io::Result<Fingerprint> {
-            let header = (&self.identity, snapshot.base(), snapshot.members, snapshot.data.len());
-            let mut writer = Writer::create(&*self.folder, &partial_snapshot(snapshot.index), SNAPSHOT, &header)?;
-            for synced_together in snapshot.data.chunks(bytes_per_sync) {
-                for part in synced_together.chunks(PART_BYTES) {
-                    writer.write(&record::header_of(writer.written.length, part))?;
-                    writer.write(part)?;
-                }
-                writer.file.sync()?;
-                self.snapshot_syncs.fetch_add(1, Ordering::Relaxed);
-            }
-            Ok(writer.written)
-        };
-        let written = write().map_err(|error| self.cannot_write(SNAPSHOT, &error))?;
+    pub(super) fn prepare_snapshot_in_parts(&self, snapshot: &Snapshot, bytes_per_sync: usize) -> Result<(), String> {
+        let written =
+            self.write_snapshot(snapshot, bytes_per_sync).map_err(|error| self.cannot_write(SNAPSHOT, &error))?;
         self.prepared().insert(snapshot.index, written);
         Ok(())
+    }
+
+    fn write_snapshot(&self, snapshot: &Snapshot, bytes_per_sync: usize) -> io::Result<Fingerprint> {
+        let header = (&self.identity, snapshot.base(), snapshot.members, snapshot.data.len());
+        let mut writer = Writer::create(&*self.folder, &partial_snapshot(snapshot.index), SNAPSHOT, &header)?;
+        for synced_together in snapshot.data.chunks(bytes_per_sync) {
+            for part in synced_together.chunks(PART_BYTES) {
+                writer.write(&record::header_of(writer.written.length, part))?;
+                writer.write(part)?;
+            }
+            writer.file.sync()?;
+            self.snapshot_syncs.fetch_add(1, Ordering::Relaxed);
+        }
+        Ok(writer.written)
     }
 
     /// Removes a prepared snapshot that won't be used. If that fails, the next start removes it.

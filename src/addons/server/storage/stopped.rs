@@ -10,7 +10,7 @@ use std::io::{self, ErrorKind};
 
 use super::{Files, HAS_WAL, WAL};
 use crate::addons::server::files::{Folder, Mismatch, cannot_read, describe_change};
-use crate::addons::server::remedies::{RESOLVE_STOP, advise, without_former_advice};
+use crate::addons::server::remedies::{advise_on_stop, without_former_advice};
 
 pub(super) const NAME: &str = "stopped";
 const FORMAT_LINE: &str = "raft-playground stopped 1\n";
@@ -20,15 +20,20 @@ pub(super) fn check(folder: &dyn Folder, names: &[String]) -> Result<(), String>
     if !names.iter().any(|name| name == NAME) {
         return Ok(());
     }
-    let bytes = folder.read(NAME).unwrap_or_default();
-    let text = String::from_utf8_lossy(&bytes);
-    let reason = text.strip_prefix(FORMAT_LINE).and_then(|rest| rest.lines().next());
     let observation = format!(
         "this node stopped to protect the cluster's data, and will not start while {} exists. The reason was: {}",
         folder.path(NAME),
-        reason.map_or("unknown, because the file is unreadable", without_former_advice)
+        stop_reason(folder).unwrap_or_else(|| "unknown, because the file is unreadable".into())
     );
-    Err(advise(observation, RESOLVE_STOP))
+    Err(advise_on_stop(observation))
+}
+
+/// The reason in the directory's marker, unless there is no readable marker.
+pub(in crate::addons::server) fn stop_reason(folder: &dyn Folder) -> Option<String> {
+    let bytes = folder.read(NAME).ok()?;
+    let text = String::from_utf8_lossy(&bytes);
+    let reason = text.strip_prefix(FORMAT_LINE)?.lines().next()?;
+    Some(without_former_advice(reason).into())
 }
 
 fn write(folder: &dyn Folder, reason: &str) -> io::Result<()> {
@@ -40,7 +45,7 @@ fn write(folder: &dyn Folder, reason: &str) -> io::Result<()> {
         // The name comes first, because it is what counts, and a full disk may have no room for the text.
         folder.sync()?;
         // The advice has its own line, so that a later release repeats only the reason.
-        let advice = advise("Do not delete this file yet", RESOLVE_STOP);
+        let advice = advise_on_stop("Do not delete this file yet");
         file.write_all(format!("{FORMAT_LINE}{reason}\n{advice}.\n").as_bytes())?;
         file.sync()?;
     }
@@ -61,14 +66,14 @@ impl Files {
                  restarts now"
             ),
         });
-        advise(message, RESOLVE_STOP)
+        advise_on_stop(message)
     }
 
     /// Returns the node's last message after the log or the snapshot in use has failed its check.
     pub(super) fn stop_for_mismatch(&self, name: &str, mismatch: &Mismatch) -> String {
         match mismatch {
             Mismatch::Changed(evidence) => self.stay_stopped(&describe_change(&*self.folder, name, evidence)),
-            Mismatch::Unreadable(error) => cannot_read(&*self.folder, name, error),
+            Mismatch::Unreadable(error) => cannot_read(&self.folder.path(name), error),
         }
     }
 

@@ -9,6 +9,8 @@ use super::Dice;
 use crate::addons::server::{File, Folder, Identity, Stat, Storage};
 use crate::types::NodeId;
 
+pub(super) const CLUSTER: &str = "test";
+
 /// Every fsync that keeps a write: of a file, or of the folder after another operation.
 pub(super) const SYNCS: [&str; 6] =
     ["wal", "new wal", "new snapshot", "folder after wal", "folder after snapshot", "folder after start"];
@@ -161,7 +163,16 @@ impl Memory {
     }
 
     pub(super) fn open(&self, node: NodeId, founders: u8) -> Result<(Storage, Option<String>), String> {
-        Storage::open(Arc::new(self.clone()), Identity { node, cluster: "test".into(), founders })
+        self.open_in(CLUSTER, node, founders)
+    }
+
+    pub(super) fn open_in(
+        &self,
+        cluster: &str,
+        node: NodeId,
+        founders: u8,
+    ) -> Result<(Storage, Option<String>), String> {
+        Storage::open(Arc::new(self.clone()), Identity { node, cluster: cluster.into(), founders })
     }
 
     /// A copy as the next process finds it after a kill: the operating system still has everything that was written.

@@ -9,6 +9,8 @@ pub(crate) mod fuzz;
 #[cfg(test)]
 mod machine;
 #[cfg(test)]
+mod recovery;
+#[cfg(test)]
 mod simulation;
 #[cfg(test)]
 mod single;

@@ -8,7 +8,7 @@ use axum::http::header::{CONTENT_TYPE, WWW_AUTHENTICATE};
 use axum::response::{IntoResponse, Response};
 use serde_json::{Value, json};
 
-use crate::addons::server::remedies::{RECOVER_WITHOUT_MAJORITY, advise};
+use crate::addons::server::remedies::{RECOVER_CLUSTER, advise};
 use crate::addons::server::{REQUEST_TIME, RequestError};
 use crate::kv::KvError;
 
@@ -76,7 +76,7 @@ impl Error {
         if self.status != StatusCode::SERVICE_UNAVAILABLE {
             return self;
         }
-        Error { message: advise(&self.message, RECOVER_WITHOUT_MAJORITY), ..self }
+        Error { message: advise(&self.message, RECOVER_CLUSTER), ..self }
     }
 
     /// The response for a failure. `obstacle` is why the node cannot serve, if it knows; it explains a timeout.

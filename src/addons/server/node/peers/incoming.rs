@@ -18,7 +18,7 @@ use super::greeting::{Hello, PROTOCOL, Refuser};
 use super::links::{Caller, Source};
 use crate::addons::server::identity::different_ids;
 use crate::addons::server::node::log;
-use crate::addons::server::remedies::{FIND_RIGHT_DATA, advise};
+use crate::addons::server::remedies::{RECOVER_CLUSTER, advise};
 use crate::host::net::lock;
 use crate::types::excerpt;
 
@@ -102,6 +102,9 @@ impl Peers {
     fn check_identity(&self, hello: &Hello) -> Result<(), String> {
         let own = &self.own.identity;
         let Err(why) = own.admit(&hello.from, hello.to) else { return Ok(()) };
+        if own.separation_from(&hello.from).is_some() {
+            self.warn_once(format!("{} rejected {} at {}: {why}", own.node, hello.from.node, hello.address()));
+        }
         if hello.to == own.node && own.has_other_founders_than(&hello.from) {
             if hello.cluster_id.is_some() {
                 self.replica.input(|replica, _| replica.on_established_peer(&hello.from));
@@ -173,7 +176,7 @@ impl Peers {
              {other}",
             self.own.identity.node
         );
-        let why = advise(observation, FIND_RIGHT_DATA);
+        let why = advise(observation, RECOVER_CLUSTER);
         self.warn_once(why.clone());
         why
     }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use serde::Deserialize;
+use serde_json::Value;
 use tokio::net::TcpStream;
 use tokio::sync::mpsc::Receiver;
 use tokio::time::timeout;
@@ -53,13 +54,7 @@ impl Peers {
                     attempts_while_running = 0;
                     None
                 }
-                Ok(Err(Unreachable::Rejected { why, response })) => {
-                    if let Ok(Refuser { identity, cluster_id: Some(_) }) = Refuser::deserialize(&response["refused_by"])
-                    {
-                        self.replica.input(|replica, _| replica.on_established_peer(&identity));
-                    }
-                    Some(why)
-                }
+                Ok(Err(Unreachable::Rejected { why, response })) => Some(self.on_rejection(why, &response)),
                 Ok(Err(Unreachable::Refused(why))) => Some(why),
                 _ if attempts_while_running >= ATTEMPTS_BEFORE_WARNING => {
                     Some("it is running, but does not respond at that address: check --peers".to_string())
@@ -75,6 +70,17 @@ impl Peers {
             // Pause before the next attempt, but not if the peer calls in the meantime.
             drop(timeout(RECONNECT_TIME, signals.has_called.notified()).await);
         }
+    }
+
+    /// Acts on what a peer's error `response` says about that peer, and returns the problem to report. `why` is the
+    /// peer's own wording.
+    fn on_rejection(&self, why: String, response: &Value) -> String {
+        let Ok(Refuser { identity, cluster_id }) = Refuser::deserialize(&response["refused_by"]) else { return why };
+        if cluster_id.is_some() {
+            self.replica.input(|replica, _| replica.on_established_peer(&identity));
+        }
+        // An earlier release takes the name of a recovered cluster for a mistake in --cluster.
+        self.own.identity.separation_from(&identity).unwrap_or(why)
     }
 
     fn hello(&self, to: NodeId) -> Hello {

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Checked, NODES};
 use crate::addons::server::wire::Frame;
 use crate::protocol::Durable;
-use crate::raft::{AppendResult, Config, Disk, Entry, Hosted, Message, Write};
-use crate::types::{LogIndex, NodeId, Term, Text};
+use crate::raft::{AppendResult, Config, Disk, Entry, Hosted, Log, Message, Write};
+use crate::types::{LogIndex, NodeId, NodeSet, Term, Text};
 
 /// The term and index of an entry. Their order is Raft's "at least as up-to-date" (paper, §5.4.1).
 type Position = (Term, LogIndex);
@@ -17,6 +17,9 @@ pub(super) struct Checker {
     /// The digest of the log up to each committed entry.
     committed: BTreeMap<LogIndex, u64>,
     last_committed: Position,
+    /// The committed voters at the last commit, and those that it was counted among. They differ if a membership change
+    /// was under way.
+    pub final_voters: [NodeSet; 2],
     /// For each node, the last committed entry at the time when it joined.
     join_points: [Position; NODES as usize],
     /// Lets a test go on after a vote below a join point, to show the harm that it does.
@@ -50,6 +53,33 @@ pub(super) fn check_size(frame: &Frame, config: &Config) -> Checked {
 }
 
 impl Checker {
+    /// The checker for a cluster whose `voters` all start from `disk`, which `recover` has made of this cluster.
+    pub(super) fn after_recovery(&self, disk: &Disk, voters: NodeSet) -> Checker {
+        let base = disk.log().base();
+        let mut checker = Checker {
+            committed: BTreeMap::from([(base.index, base.digest)]),
+            last_committed: (base.term, base.index),
+            puts: self.puts.clone(),
+            ..Checker::default()
+        };
+        voters.iter().for_each(|id| checker.stored(id, disk));
+        checker
+    }
+
+    pub(super) fn last_commit(&self) -> LogIndex {
+        let (_, index) = self.last_committed;
+        index
+    }
+
+    pub(super) fn has_all_commits(&self, log: &Log) -> bool {
+        self.is_in(log, self.last_commit())
+    }
+
+    pub(super) fn has_committed(&self, index: LogIndex, entry: &Entry) -> bool {
+        let previous = self.committed.get(&LogIndex(index.0 - 1)).copied().unwrap_or_default();
+        self.committed.get(&index) == Some(&entry.digest_after(previous))
+    }
+
     pub(super) fn storing(&mut self, id: NodeId, writes: &[Write]) {
         let mut disk = self.disks[id.index()].clone();
         let mut states = Vec::new();
@@ -163,12 +193,13 @@ impl Checker {
             }
         }
         let voters = core.members().voters;
+        self.final_voters = [core.committed_members().voters, voters];
         let copies = voters.iter().filter(|voter| self.is_in(self.disks[voter.index()].log(), commit)).count();
         require(2 * copies > voters.len() as usize, || format!("{id} commits {commit} with {copies} disks of {voters}"))
     }
 
     /// Whether a log has the committed entries up to `index`.
-    fn is_in(&self, log: &crate::raft::Log, index: LogIndex) -> bool {
+    fn is_in(&self, log: &Log, index: LogIndex) -> bool {
         let index = index.max(log.base().index);
         self.committed.get(&index).is_none_or(|digest| log.digest_at(index) == Some(*digest))
     }

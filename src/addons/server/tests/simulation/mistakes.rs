@@ -13,7 +13,7 @@ use super::checker::require;
 use super::clients::{Clients, any_put};
 use super::losses::truncate_file;
 use super::world::World;
-use super::{Checked, MILLISECOND, NODES, SECOND, faults, recovery};
+use super::{Checked, MILLISECOND, NODES, SECOND, faults, settling};
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::folder::Memory;
 use crate::addons::server::{ClientResult, Goal, Replica};
@@ -228,10 +228,10 @@ pub(super) fn check_agreement(world: &mut World, clients: &mut Clients, wanted: 
     let began = world.now;
     let mut calm_since = world.now;
     while world.now < calm_since + 3 * SECOND {
-        require(world.now < began + recovery::RECOVERY_TIME, || "the nodes never calm down".into())?;
+        require(world.now < began + settling::RECOVERY_TIME, || "the nodes never calm down".into())?;
         world.step(10 * MILLISECOND)?;
         clients.act(world, None)?;
-        if recovery::is_held_up(world) || !clients.are_idle() {
+        if settling::is_held_up(world) || !clients.are_idle() {
             calm_since = world.now;
         }
     }

@@ -11,6 +11,7 @@
 mod bandwidth;
 mod checker;
 mod clients;
+mod disaster;
 mod drills;
 mod faults;
 mod histories;
@@ -18,8 +19,8 @@ mod losses;
 mod mistakes;
 mod network;
 mod operator;
-mod recovery;
 mod releases;
+mod settling;
 mod stage;
 mod staged;
 mod staged_mistakes;
@@ -35,7 +36,7 @@ use crate::addons::server::Settings;
 use crate::protocol::Protocol;
 use crate::raft::Raft;
 use crate::rng::StableHasher;
-use crate::types::Span;
+use crate::types::{NodeSet, Span};
 use clients::Clients;
 use drills::DRILLS;
 use faults::{FAULTS, Faults};
@@ -87,7 +88,11 @@ enum Operation {
     /// The operator follows the docs, so all of Raft's guarantees hold, and no node stops unless its disk fails.
     Careful,
     Careless,
+    /// The operator is careful, but loses any number of directories at once and has to recover the cluster.
+    Disaster,
 }
+
+const OPERATIONS: [Operation; 3] = [Operation::Careful, Operation::Careless, Operation::Disaster];
 
 /// Simulates one seed: [`FAULT_TIME`] of faults, clients and the operator's work, and then the cluster's recovery.
 fn run(seed: u64, operation: Operation, without: Without) -> Checked<World> {
@@ -104,6 +109,7 @@ fn run(seed: u64, operation: Operation, without: Without) -> Checked<World> {
     let simulate = || match operation {
         Operation::Careful => run_carefully(&mut world, founders),
         Operation::Careless => run_carelessly(&mut world, founders),
+        Operation::Disaster => disaster::run(&mut world, founders),
     };
     let result = catch_unwind(AssertUnwindSafe(simulate)).unwrap_or(Err("a panic".to_string()));
     if let Err(why) = result {
@@ -114,25 +120,32 @@ fn run(seed: u64, operation: Operation, without: Without) -> Checked<World> {
 }
 
 fn run_carefully(world: &mut World, founders: u8) -> Checked {
-    let mut faults = Faults::new(&world.dice);
-    let mut operator = Operator::new(&world.dice, founders);
+    let mut operator = Operator::new(&world.dice, NodeSet::first(founders));
     let mut clients = Clients::new(&world.dice);
+    operate(world, &mut clients, &mut operator, FAULT_TIME)?;
+    settling::check(world, &mut clients, &mut operator)?;
+    clients.judge(world)
+}
+
+/// Runs faults, clients and a careful operator until the time `end`. Some of the founders may be of an earlier release.
+fn operate(world: &mut World, clients: &mut Clients, operator: &mut Operator, end: Duration) -> Checked {
+    let mut faults = Faults::new(&world.dice);
     let pause = world.dice.millis(&[30, 200, 1000]);
-    if world.dice.one_in(4) {
+    let is_founding = world.now.is_zero();
+    if is_founding && world.dice.one_in(4) {
         let earlier = world.dice.pick(&[Release::WithoutTrailer, Release::WithoutExtension]);
         world.reach(format!("{earlier:?}"));
         for node in &mut world.nodes {
             node.release = world.dice.pick(&[earlier, Release::Current]);
         }
     }
-    while world.now < FAULT_TIME {
+    while world.now < end {
         world.step(10 * MILLISECOND)?;
         clients.act(world, Some(pause))?;
         operator.act(world, true)?;
         faults.act(world, operator.wanted)?;
     }
-    recovery::check(world, &mut clients, &mut operator)?;
-    clients.judge(world)
+    Ok(())
 }
 
 fn run_carelessly(world: &mut World, founders: u8) -> Checked {
@@ -199,8 +212,13 @@ fn after_mistakes_every_ok_is_true_and_nodes_in_contact_agree() {
 }
 
 #[test]
+fn a_recovered_cluster_has_every_acknowledged_write_and_is_apart_from_the_former_one() {
+    run_until_reached(Operation::Disaster, SEEDS, &disaster::CASES.map(String::from).into());
+}
+
+#[test]
 fn equal_seeds_give_equal_runs() {
-    for operation in [Operation::Careful, Operation::Careless] {
+    for operation in OPERATIONS {
         let hashes = [1, 2, 1, 2].map(|seed| run(seed, operation, Without::Nothing).unwrap().hash.finish());
         assert!(hashes[..2] == hashes[2..] && hashes[0] != hashes[1], "{hashes:?}");
     }
@@ -210,7 +228,7 @@ fn equal_seeds_give_equal_runs() {
 type Safeguard = (Without, Operation, &'static str);
 
 /// These are found within seconds.
-const QUICK_SAFEGUARDS: [Safeguard; 7] = [
+const QUICK_SAFEGUARDS: [Safeguard; 8] = [
     (Without::Fsync("wal"), Operation::Careful, "is damaged"),
     (Without::Mark, Operation::Careful, "without something that it has stored"),
     (Without::ClusterId, Operation::Careful, "commit"),
@@ -218,6 +236,7 @@ const QUICK_SAFEGUARDS: [Safeguard; 7] = [
     (Without::JoinPoint, Operation::Careful, "has joined after the entry"),
     (Without::Digests, Operation::Careless, "commits a log"),
     (Without::Append, Operation::Careless, "commits a log"),
+    (Without::NewName, Operation::Disaster, "a write of the other cluster"),
 ];
 
 const SLOW_SAFEGUARDS: [Safeguard; 2] = [
@@ -257,7 +276,7 @@ fn many_seeds_pass() {
     let first = variable("SEED").unwrap_or(SEEDS);
     let time = Duration::from_secs(variable("SIMULATION_SECONDS").unwrap_or(600));
     for seed in first.. {
-        for operation in [Operation::Careful, Operation::Careless] {
+        for operation in OPERATIONS {
             run(seed, operation, Without::Nothing).unwrap_or_else(|why| panic!("{why}"));
         }
         if began.elapsed() >= time {

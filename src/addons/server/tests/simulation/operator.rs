@@ -48,8 +48,7 @@ pub(super) struct Operator {
 }
 
 impl Operator {
-    pub(super) fn new(dice: &Dice, founders: u8) -> Operator {
-        let voters = NodeSet::first(founders);
+    pub(super) fn new(dice: &Dice, voters: NodeSet) -> Operator {
         let pause = dice.millis(&[5, 100, 100, 500, 5000]);
         let losses = dice.sample(LOSSES.into_iter().chain([Loss::DamagedFile; 3]), 2);
         Operator {

@@ -15,7 +15,7 @@ use crate::addons::server::identity::Facts;
 use crate::addons::server::joining::JoinPoint;
 use crate::addons::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::addons::server::tests::Dice;
-use crate::addons::server::tests::folder::Memory;
+use crate::addons::server::tests::folder::{CLUSTER, Memory};
 use crate::addons::server::{
     Batch, ClientResult, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, RequestError, Settings, Storage,
 };
@@ -45,6 +45,8 @@ pub(super) enum Without {
     PresenceCheck,
     AgeOfGoals,
     Digests,
+    /// A recovered cluster gets a new ID, but keeps its name.
+    NewName,
     /// The log is opened without `O_APPEND`.
     Append,
     Fsync(&'static str),
@@ -99,6 +101,8 @@ pub(super) struct Node {
     pub is_tampered_with: bool,
     /// Whether its folder comes from another cluster. The checker ignores such a node.
     pub is_foreign: bool,
+    /// Whether that is the cluster from which the current one was recovered. Clients no longer ask such a node.
+    pub is_former: bool,
     /// What its clock shows at the time zero.
     pub clock: Instant,
     pub paused_until: Duration,
@@ -130,6 +134,8 @@ pub(super) struct World {
     pub dice: Dice,
     pub without: Without,
     pub settings: Settings,
+    /// The name that a joining node learns from its peers.
+    pub cluster: String,
     pub now: Duration,
     pub nodes: Vec<Node>,
     pub network: Network,
@@ -166,6 +172,7 @@ impl World {
             is_lost: false,
             is_tampered_with: false,
             is_foreign: false,
+            is_former: false,
             clock,
             paused_until: Duration::ZERO,
             sync_time: MILLISECOND,
@@ -178,6 +185,7 @@ impl World {
             dice,
             without,
             settings,
+            cluster: CLUSTER.into(),
             now: Duration::ZERO,
             nodes,
             network: Network::default(),
@@ -203,7 +211,7 @@ impl World {
     }
 
     pub(super) fn running(&self) -> Vec<NodeId> {
-        NodeId::all(NODES).filter(|id| self.replica(*id).is_some()).collect()
+        NodeId::all(NODES).filter(|id| self.replica(*id).is_some() && !self.nodes[id.index()].is_former).collect()
     }
 
     /// The leader of the latest term.
@@ -225,7 +233,8 @@ impl World {
         if self.without == Without::Mark {
             node.folder = node.folder.with("synced", None);
         }
-        let (mut storage, warning) = match node.folder.open(id, node.founders) {
+        let cluster = if node.is_former { CLUSTER } else { &self.cluster };
+        let (mut storage, warning) = match node.folder.open_in(cluster, id, node.founders) {
             Ok(opened) => opened,
             Err(why) => return self.stop(id, why),
         };
@@ -490,7 +499,7 @@ impl World {
     }
 }
 
-fn empty_folder(without: Without) -> Memory {
+pub(super) fn empty_folder(without: Without) -> Memory {
     let folder = Memory::new(if let Without::Fsync(kind) = without { kind } else { "" }, usize::MAX);
     folder.state().ignores_append = without == Without::Append;
     folder

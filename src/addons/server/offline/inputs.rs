@@ -1,0 +1,83 @@
+//! Finds the directories that the operator has named, and rejects those that must not be read.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
+
+use crate::addons::server::files::ReadError;
+use crate::addons::server::node::folder::{self, LockedFolder};
+use crate::host::private_files;
+use crate::sim::Refused;
+
+#[derive(Args)]
+pub(super) struct Salvage {
+    /// Use the intact part of a damaged directory, which may lack acknowledged writes
+    #[arg(long)]
+    salvage: bool,
+}
+
+impl Salvage {
+    /// Rejects a directory that has `damage`, unless the operator has asked to salvage it.
+    pub(super) fn check(&self, directory: &str, damage: Option<&ReadError>) -> Result<(), Refused> {
+        match damage {
+            Some(damage) if !self.salvage => Err(Refused(format!(
+                "{damage}. Pass --salvage to use the intact part of {directory}, which may lack acknowledged writes"
+            ))),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Returns `path` if it is a node's data directory, and otherwise the data directories in it, as in a backup or the
+/// `--data` of `cluster`. The result is never empty.
+pub(super) fn data_directories(path: &Path) -> Result<Vec<PathBuf>, Refused> {
+    let name = path.display();
+    let cannot_read = |error| Refused(format!("cannot read {name} ({error}): check the path and its permissions"));
+    match std::fs::metadata(path) {
+        Ok(metadata) if metadata.is_dir() => {}
+        Ok(_) => return Err(Refused(format!("{name} is a file: name the directory that contains it"))),
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            return Err(Refused(format!("{name} does not exist: check the path, and name only what is left")));
+        }
+        Err(error) => return Err(cannot_read(error)),
+    }
+    if !folder::is_new(path) {
+        return Ok(vec![path.into()]);
+    }
+
+    let mut inner = private_files::list(path).map_err(cannot_read)?;
+    inner.retain(|inner| !folder::is_new(inner));
+    if inner.is_empty() {
+        return Err(Refused(format!("{name} has no node's files: check the path, and name only what is left")));
+    }
+    Ok(inner)
+}
+
+/// Opens a data directory, and keeps nodes out of it until the result is dropped.
+pub(super) fn open(path: &Path) -> Result<LockedFolder, Refused> {
+    let name = path.display();
+    if folder::is_unfinished_recovery(path) {
+        return Err(Refused(format!("{name} is the unfinished output of `recover`: name the original directories")));
+    }
+    LockedFolder::open_to_read(path).map_err(|error| match error.kind() {
+        ErrorKind::WouldBlock => Refused(format!("a node is running in {name}: stop it first")),
+        _ => Refused(format!("cannot read {name} ({error}): {PERMISSIONS}")),
+    })
+}
+
+const PERMISSIONS: &str = "run this command as the user that the node ran as, and check the disk";
+
+/// The error for a directory of which nothing can be used.
+pub(super) fn unusable(error: &ReadError) -> Refused {
+    Refused(match error {
+        ReadError::Io { .. } => format!("{error}: {PERMISSIONS}"),
+        ReadError::BadFile { .. } => {
+            format!("{error}, and nothing in its directory can be salvaged: use other nodes' directories or a backup")
+        }
+    })
+}
+
+pub(super) fn unreadable_snapshot(directory: &str) -> Refused {
+    Refused(format!("the snapshot in {directory} was written by a later release: run that one"))
+}

@@ -1,0 +1,118 @@
+//! `raft-playground recover`: the arguments and the order of the steps. `recovery/` decides what the new cluster gets.
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::Arc;
+
+use clap::Args;
+
+use super::inputs::{self, Salvage};
+use super::output::Output;
+use super::report;
+use crate::addons::server::identity::ClusterId;
+use crate::addons::server::node::access::{self, Addresses};
+use crate::addons::server::node::disable_huge_pages;
+use crate::addons::server::recovery::{Recovery, RecoveryError, Survivor, choose_source};
+use crate::host::{output, program};
+use crate::sim::Refused;
+use crate::types::NodeSet;
+
+const EXAMPLES: &str = "\
+The new cluster gets the log that is most up to date, and a new ID that separates it from the old
+cluster. The directories are only read.
+
+Examples:
+  raft-playground recover d1 d3 --out new \\
+    --peers n1=127.0.0.1:8101,n2=127.0.0.1:8102,n3=127.0.0.1:8103
+  raft-playground recover backup --out staging --peers n1=127.0.0.1:9101";
+
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct Recover {
+    /// Data directories of stopped nodes, or a directory that contains them
+    #[arg(value_name = "DIR", required = true)]
+    directories: Vec<PathBuf>,
+    /// Directory to create, with one data directory for each new node
+    #[arg(long, value_name = "DIR")]
+    out: PathBuf,
+    /// Names and addresses of the new cluster's nodes
+    #[arg(long, value_name = "n1=HOST:PORT,…", value_parser = access::parse_addresses)]
+    peers: Addresses,
+    #[command(flatten)]
+    salvage: Salvage,
+}
+
+impl Recover {
+    pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        disable_huge_pages();
+        let mut directories = Vec::new();
+        for path in &self.directories {
+            directories.extend(inputs::data_directories(path)?);
+        }
+        let output = Output::check(&self.out, &self.directories)?;
+        let survivors = self.read_survivors(&directories)?;
+        report::print_survivors(&survivors);
+
+        let source = choose_source(&survivors)?;
+        let recovery = Recovery::load(source)?;
+        report::print_choice(source, recovery.keys());
+        print_left_out(&recovery, source, &survivors)?;
+        report::print_condition(source, &survivors);
+        // A cluster must not come into being without its operator seeing what it lacks.
+        if output::is_stdout_lost() {
+            return Err(Refused("the report could not be printed, so no cluster was created".into()));
+        }
+
+        let id = getrandom::u64().map_err(|error| Refused(format!("cannot choose a cluster ID: {error}")))?;
+        let nodes: NodeSet = self.peers.keys().copied().collect();
+        let cluster = recovery.into_cluster(ClusterId(id), nodes);
+        output.write(&cluster, nodes)?;
+        report::print_start_commands(&cluster.name, &output, &self.peers);
+        Ok(ExitCode::SUCCESS)
+    }
+
+    fn read_survivors(&self, directories: &[PathBuf]) -> Result<Vec<Survivor>, Refused> {
+        // Reading can take a while, so first find any node that is still running.
+        let folders = directories.iter().map(|path| inputs::open(path)).collect::<Result<Vec<_>, _>>()?;
+        let mut survivors = Vec::new();
+        for (path, folder) in directories.iter().zip(folders) {
+            let survivor = Survivor::read(path.display().to_string(), Arc::new(folder))?;
+            self.salvage.check(&survivor.name, survivor.damage.as_ref())?;
+            survivors.push(survivor);
+        }
+        Ok(survivors)
+    }
+}
+
+fn print_left_out(recovery: &Recovery, source: &Survivor, survivors: &[Survivor]) -> Result<(), Refused> {
+    let mut is_all_kept = true;
+    for other in survivors.iter().filter(|other| !std::ptr::eq(*other, source)) {
+        let left_out = recovery.left_out_from(other)?;
+        is_all_kept &= left_out.is_empty();
+        report::print_left_out(&left_out, other, source);
+    }
+    if is_all_kept && survivors.len() > 1 {
+        println!("No entry of another log is left out.");
+    }
+    Ok(())
+}
+
+impl From<RecoveryError> for Refused {
+    fn from(error: RecoveryError) -> Refused {
+        match error {
+            RecoveryError::Read(error) => inputs::unusable(&error),
+            RecoveryError::UnreadableSnapshot { directory } => inputs::unreadable_snapshot(&directory),
+            RecoveryError::Changed { directory } => {
+                Refused(format!("{directory} has changed while it was read: stop its node, and try again"))
+            }
+            RecoveryError::DifferentClusters { first, second } => Refused(format!(
+                "{first} and {second} belong to different clusters: look at their data with `{} dump`, and name only \
+                 the directories of the cluster that you want",
+                program()
+            )),
+            RecoveryError::NoEntries => {
+                Refused("these directories have no log entries: use other nodes' directories or a backup".into())
+            }
+        }
+    }
+}

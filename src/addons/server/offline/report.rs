@@ -1,0 +1,157 @@
+//! What `recover` prints. It states what it has found, and promises only what follows from that.
+
+use std::net::SocketAddr;
+
+use serde_json::json;
+
+use super::output::Output;
+use crate::addons::server::identity::{ClusterId, chosen_name};
+use crate::addons::server::node::access::{self, Addresses};
+use crate::addons::server::recovery::{Compacted, LeftOut, Survivor};
+use crate::host::output::{quoted, quoted_path};
+use crate::host::program;
+use crate::kv::{Command, Request};
+use crate::raft::{Content, Entry};
+use crate::types::{LogIndex, NodeSet};
+
+const COLUMNS: [&str; 7] = ["Directory", "Node", "Cluster", "ID", "Last entry", "Its term", "Members"];
+
+fn or_unknown(value: Option<impl ToString>) -> String {
+    value.map_or("unknown".into(), |value| value.to_string())
+}
+
+pub(super) fn print_survivors(survivors: &[Survivor]) {
+    let mut rows = vec![COLUMNS.map(String::from)];
+    for survivor in survivors {
+        rows.push([
+            survivor.name.clone(),
+            survivor.owner.node.to_string(),
+            chosen_name(&survivor.owner.cluster).into(),
+            or_unknown(survivor.cluster_id),
+            survivor.last.index.to_string(),
+            survivor.last.term.to_string(),
+            or_unknown(survivor.members),
+        ]);
+    }
+    print_table(&rows);
+
+    for Survivor { name, stop_reason, warning, damage, .. } in survivors {
+        if let Some(reason) = stop_reason {
+            println!("The node in {name} had stopped itself: {reason}.");
+        }
+        if let Some(warning) = warning {
+            println!("Warning: {warning}.");
+        }
+        if let Some(damage) = damage {
+            println!("Warning: {damage}, so only the intact part of {name} is used.");
+        }
+    }
+}
+
+fn print_table(rows: &[[String; COLUMNS.len()]]) {
+    let width_of = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let widths: [usize; COLUMNS.len()] = std::array::from_fn(width_of);
+    for row in rows {
+        let cells: Vec<_> = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        println!("{}", cells.join("  ").trim_end());
+    }
+}
+
+pub(super) fn print_choice(source: &Survivor, keys: usize) {
+    let keys = if keys == 1 { "1 key".to_string() } else { format!("{keys} keys") };
+    println!();
+    println!(
+        "The log of {} is the most up to date. All its entries are kept, committed or not, which gives {keys}.",
+        source.name
+    );
+}
+
+pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Survivor) {
+    let other = &other.name;
+    let source = &source.name;
+    let comparison = format!("compare the output of `{} dump` for {other} and {source}", program());
+    match left_out.compacted {
+        Compacted::Kept => {}
+        Compacted::Forked { up_to } => {
+            println!();
+            println!("The cluster has forked: the snapshot in {other} has committed entries that are left out.");
+            println!("It replaces the entries up to {up_to}, so they can't be listed: {comparison}.");
+        }
+        Compacted::NotComparable { up_to } => {
+            println!();
+            println!("The entries of {other} up to {up_to} can't be compared, because {source} has compacted them.");
+            println!("That is normal if the node was behind. If the cluster may have forked, {comparison}.");
+        }
+    }
+    if !left_out.doubtful_writes.is_empty() {
+        println!("These writes among them are either left out or were replaced by later ones:");
+        print_entries(&left_out.doubtful_writes);
+    }
+    if !left_out.entries.is_empty() {
+        println!();
+        println!("These entries of {other} are left out. If the cluster has forked, they may have been acknowledged:");
+        print_entries(&left_out.entries);
+    }
+}
+
+fn print_entries(entries: &[(LogIndex, Entry)]) {
+    for (index, entry) in entries {
+        let content = match &entry.content {
+            Content::Command { request, .. } => describe_request(request),
+            Content::Members(members) => format!("members {members}"),
+        };
+        println!("  entry {index}, term {}: {content}", entry.term);
+    }
+}
+
+/// Keys and values are whole and in JSON, so that the operator can repeat the write.
+fn describe_request(request: &Request) -> String {
+    if let Some(id) = ClusterId::proposed_by(request) {
+        return format!("cluster ID {id}");
+    }
+    match &request.command {
+        Command::Put { key, value } if request.overwrites() => {
+            format!("put {} {} (overwrite)", json!(key), json!(value))
+        }
+        Command::Put { key, value } => format!("put {} {}", json!(key), json!(value)),
+        Command::Delete { key } => format!("delete {}", json!(key)),
+        Command::Get { .. } | Command::Noop => "no-op".into(),
+    }
+}
+
+pub(super) fn print_condition(source: &Survivor, survivors: &[Survivor]) {
+    println!();
+    println!("No acknowledged write is missing if these are the latest directories of at least half of the");
+    println!("final voters, and the cluster has not forked. `recover` can't check that, because a backup looks");
+    println!("like a survivor. During a membership change, the voters before it and after it both count as final.");
+
+    let Some(members) = source.members else { return };
+    let voters = members.voters;
+    let intact = survivors.iter().filter(|survivor| survivor.damage.is_none());
+    let found = intact.map(|survivor| survivor.owner.node).collect::<NodeSet>().and(voters);
+    println!("The last voters in {} are {voters}. Of these, an intact directory was given for: {found}.", source.name);
+    if 2 * found.len() < voters.len() {
+        println!("Warning: that is fewer than half, so acknowledged writes may be missing.");
+    }
+}
+
+pub(super) fn print_start_commands(cluster: &str, output: &Output, peers: &Addresses) {
+    let program = program();
+    let is_remote = |address: &String| address.parse().is_ok_and(|address: SocketAddr| !address.ip().is_loopback());
+    let list = quoted(access::format_addresses(peers));
+    println!();
+    println!("Created the cluster `{cluster}`. Start its nodes with:");
+    for id in peers.keys() {
+        let data = quoted_path(output.directory_of(*id));
+        println!("  {program} node --id {id} --data {data} --cluster {} --peers {list}", quoted(cluster));
+    }
+
+    let count = peers.len();
+    let has_no_gaps = peers.keys().last().is_some_and(|last| usize::from(last.0) == count);
+    if peers.values().any(is_remote) {
+        println!("Move each directory to its machine first, and add --secret-file or set RAFT_PLAYGROUND_SECRET.");
+    } else if has_no_gaps {
+        println!("Or start all of them on this machine, at the ports that `cluster` chooses:");
+        println!("  {program} cluster --nodes {count} --data {}", quoted_path(&output.path));
+    }
+}

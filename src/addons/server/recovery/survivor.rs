@@ -1,0 +1,130 @@
+//! The summary of a stopped node's directory, and the choice among several of them.
+
+use std::sync::Arc;
+
+use super::RecoveryError;
+use crate::addons::server::files::{Folder, ReadError};
+use crate::addons::server::identity::{ClusterId, Identity};
+use crate::addons::server::machine::{ID_KEY, Machine, Unreadable};
+use crate::addons::server::storage::{Contents, stop_reason};
+use crate::raft::{Base, Disk, Log, Members};
+use crate::types::{LogIndex, Term};
+
+/// A directory that a cluster has left behind. It may just as well be a backup: nothing in it can tell.
+pub(in crate::addons::server) struct Survivor {
+    /// What the operator calls the directory.
+    pub name: String,
+    pub folder: Arc<dyn Folder>,
+    pub owner: Identity,
+    /// The cluster ID, if the node knew it to be committed.
+    pub cluster_id: Option<ClusterId>,
+    /// The cluster ID that applying the whole log gives.
+    id_in_log: Option<ClusterId>,
+    /// The last entry of the snapshot.
+    pub base: Base,
+    /// The last entry of the log.
+    pub last: Base,
+    /// The latest members, committed or not. A node that has joined knows none until its log names some.
+    pub members: Option<Members>,
+    pub stop_reason: Option<String>,
+    /// Set if a torn write was discarded.
+    pub warning: Option<String>,
+    /// Set if only a part of the directory is intact.
+    pub damage: Option<ReadError>,
+}
+
+impl Survivor {
+    pub(in crate::addons::server) fn read(name: String, folder: Arc<dyn Folder>) -> Result<Survivor, RecoveryError> {
+        let Contents { owner, disk, facts, warning, damage, .. } = Contents::of_stopped_node(&*folder)?;
+        let Ok(id_in_snapshot) = id_in_snapshot(&disk) else {
+            return Err(RecoveryError::UnreadableSnapshot { directory: name });
+        };
+        let log = disk.log();
+        Ok(Survivor {
+            name,
+            // Release 0.1.2 stores no facts, but its snapshots keep an ID that a later release has proposed.
+            cluster_id: facts.cluster_id.or(id_in_snapshot),
+            id_in_log: id_in_snapshot.or_else(|| first_proposed_id(log)),
+            base: log.base(),
+            last: last_entry(log),
+            members: latest_members(&disk, owner.founders),
+            stop_reason: stop_reason(&*folder),
+            folder,
+            owner,
+            warning,
+            damage,
+        })
+    }
+
+    /// The order of these pairs is Raft's "at least as up-to-date" (paper, §5.4.1).
+    fn position(&self) -> (Term, LogIndex) {
+        (self.last.term, self.last.index)
+    }
+
+    fn has_entries(&self) -> bool {
+        self.last.index > LogIndex::ZERO
+    }
+
+    /// A directory without a lock file can't be locked, so a node may start in it between two reads.
+    pub(super) fn check_unchanged(&self, log: &Log) -> Result<(), RecoveryError> {
+        if last_entry(log) != self.last {
+            return Err(RecoveryError::Changed { directory: self.name.clone() });
+        }
+        Ok(())
+    }
+
+    /// Whether the two directories can't be from one cluster. Those of release 0.1.2 have no ID, so two clusters of that
+    /// release with the same name and size look like a fork.
+    fn is_foreign_to(&self, other: &Survivor) -> bool {
+        if self.owner.cluster != other.owner.cluster {
+            return true;
+        }
+        if let (Some(own), Some(theirs)) = (self.cluster_id, other.cluster_id) {
+            return own != theirs;
+        }
+        // A founder that was started with the wrong `--peers` has other founders too, but it never gets an entry.
+        let have_both_run = self.has_entries() && other.has_entries();
+        let founders = [self.owner.founders, other.owner.founders];
+        let have_other_founders = !founders.contains(&0) && founders[0] != founders[1];
+        (have_both_run && have_other_founders) || self.overtakes_without_id(other) || other.overtakes_without_id(self)
+    }
+
+    /// Whether this log is the more up-to-date one, although it lacks the ID that `other` has committed.
+    fn overtakes_without_id(&self, other: &Survivor) -> bool {
+        let has_other_committed_id = other.cluster_id.is_some() && other.cluster_id == other.id_in_log;
+        has_other_committed_id && self.position() >= other.position() && self.id_in_log != other.cluster_id
+    }
+}
+
+/// Returns the directory with the most up-to-date log, and of several such directories the first.
+pub(in crate::addons::server) fn choose_source(survivors: &[Survivor]) -> Result<&Survivor, RecoveryError> {
+    for (position, first) in survivors.iter().enumerate() {
+        if let Some(second) = survivors[position + 1..].iter().find(|second| first.is_foreign_to(second)) {
+            return Err(RecoveryError::DifferentClusters { first: first.name.clone(), second: second.name.clone() });
+        }
+    }
+    let with_entries = survivors.iter().filter(|survivor| survivor.has_entries());
+    // Of equal elements, `max_by_key` returns the last.
+    with_entries.rev().max_by_key(|survivor| survivor.position()).ok_or(RecoveryError::NoEntries)
+}
+
+fn last_entry(log: &Log) -> Base {
+    log.base_at(log.last_index()).expect("a log has its last entry")
+}
+
+fn id_in_snapshot(disk: &Disk) -> Result<Option<ClusterId>, Unreadable> {
+    let Some(snapshot) = disk.snapshot() else { return Ok(None) };
+    let stored = Machine::find_encoded(&snapshot.data, ID_KEY)?;
+    Ok(stored.map(ClusterId::from_stored))
+}
+
+fn first_proposed_id(log: &Log) -> Option<ClusterId> {
+    log.numbered_entries().find_map(|(_, entry)| ClusterId::proposed_by(entry.request()?))
+}
+
+fn latest_members(disk: &Disk, founders: u8) -> Option<Members> {
+    let in_log = disk.log().numbered_entries().filter_map(|(_, entry)| entry.members()).last();
+    let in_snapshot = disk.snapshot().map(|snapshot| &snapshot.members);
+    let latest = in_log.or(in_snapshot).copied().unwrap_or(Members::first(founders));
+    (!latest.voters.is_empty()).then_some(latest)
+}

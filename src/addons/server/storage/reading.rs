@@ -1,0 +1,224 @@
+//! Reads a node's log and snapshot, and decides whether they can be trusted. Nothing here writes.
+
+use std::sync::Arc;
+
+use super::{DIRECTORY, SNAPSHOT, USED_FOLDER_FILES, WAL};
+use crate::addons::server::files::{Fingerprint, Folder, ReadError, Reader};
+use crate::addons::server::identity::{Facts, Identity};
+use crate::addons::server::synced::{self, Mark};
+use crate::protocol::Durable;
+use crate::raft::{Base, Disk, Log, Members, Snapshot, Write};
+use crate::types::{LogIndex, MAX_NODES};
+
+/// What a directory contains.
+pub(in crate::addons::server) struct Contents {
+    pub owner: Identity,
+    pub disk: Disk,
+    pub facts: Facts,
+    /// Set if the log ended in a torn write, which `disk` leaves out.
+    pub warning: Option<String>,
+    /// Set if `disk` has only the intact part of what the node has stored. A node must not start from that.
+    pub damage: Option<ReadError>,
+    pub(super) generation: u64,
+    pub(super) snapshot_file: Option<Fingerprint>,
+    /// A snapshot that the log says was about to be put in place. A crash may have come before or after its rename.
+    announced_snapshot: Option<Base>,
+}
+
+struct SnapshotFile {
+    owner: Identity,
+    snapshot: Snapshot,
+    fingerprint: Fingerprint,
+}
+
+impl Contents {
+    fn empty(owner: Identity) -> Contents {
+        Contents {
+            owner,
+            disk: Disk::default(),
+            facts: Facts::default(),
+            warning: None,
+            damage: None,
+            generation: 0,
+            snapshot_file: None,
+            announced_snapshot: None,
+        }
+    }
+
+    /// Reads the directory of a node that is starting as `identity`, or returns why it must not start from it. The
+    /// stored owner overrides the command line.
+    pub(super) fn for_node(folder: &dyn Folder, identity: Identity) -> Result<Contents, ReadError> {
+        let contents = match read_log(folder)? {
+            Some(contents) => contents,
+            // Starting with an empty log would forget votes and entries that other nodes rely on.
+            None if was_used(folder)? => return Err(missing_log(folder)),
+            None => return Ok(Contents::empty(identity)),
+        };
+        if !identity.may_open(&contents.owner) {
+            let Identity { node, cluster, .. } = &contents.owner;
+            let problem = format!(
+                "belongs to {node} of the cluster `{cluster}`, but this node has --id {} --cluster {}",
+                identity.node, identity.cluster
+            );
+            return Err(ReadError::misplaced(&folder.path(WAL), &problem));
+        }
+        contents.complete(folder)
+    }
+
+    /// Reads the directory of any stopped node. If it is damaged, returns what is intact and sets `damage`.
+    pub(in crate::addons::server) fn of_stopped_node(folder: &dyn Folder) -> Result<Contents, ReadError> {
+        let whole = read_log(folder).and_then(|log| log.ok_or_else(|| missing_log(folder))?.complete(folder));
+        match whole {
+            Ok(contents) => Ok(contents),
+            // The files may well be intact, so using only some of them would lose data needlessly.
+            Err(error @ ReadError::Io { .. }) => Err(error),
+            Err(damage) => match salvage(folder) {
+                Some(intact) => Ok(Contents { damage: Some(damage), ..intact }),
+                None => Err(damage),
+            },
+        }
+    }
+
+    /// Adds the snapshot to what [`read_log`] has found, and fails unless both are intact.
+    ///
+    /// The snapshot must be the one that the log starts after, or the one that it announces: a crash may have come
+    /// between renaming a new snapshot and rewriting the log.
+    fn complete(mut self, folder: &dyn Folder) -> Result<Contents, ReadError> {
+        if let Some(damage) = self.damage {
+            return Err(damage);
+        }
+        let log_base = self.disk.log().base();
+        let is_expected = |base| base == log_base || Some(base) == self.announced_snapshot;
+        match read_snapshot(folder)? {
+            Some(file) if file.owner != self.owner => {
+                return Err(ReadError::misplaced(&folder.path(SNAPSHOT), "belongs to another node"));
+            }
+            Some(file) if is_expected(file.snapshot.base()) => self.install(file),
+            // A log that was never compacted needs no snapshot.
+            None if log_base.index == LogIndex::ZERO => {}
+            _ => return Err(ReadError::misplaced(&folder.path(SNAPSHOT), "is missing or does not match the log")),
+        }
+        if !self.disk.is_possible() || self.owner.founders > MAX_NODES {
+            return Err(ReadError::lost(&folder.path(WAL), "is damaged (its contents are inconsistent)"));
+        }
+        Ok(self)
+    }
+
+    fn install(&mut self, file: SnapshotFile) {
+        self.disk.write(&Write::Install { term: None, snapshot: Arc::new(file.snapshot) });
+        self.snapshot_file = Some(file.fingerprint);
+    }
+}
+
+fn was_used(folder: &dyn Folder) -> Result<bool, ReadError> {
+    let names = folder.names().map_err(|error| ReadError::io(folder, DIRECTORY, error))?;
+    Ok(names.iter().any(|name| USED_FOLDER_FILES.contains(&name.as_str())))
+}
+
+fn missing_log(folder: &dyn Folder) -> ReadError {
+    ReadError::misplaced(&folder.path(WAL), "is missing")
+}
+
+/// The latest state that the intact parts of a damaged directory add up to. Like a backup, it is one that the node has
+/// been in, or a prefix of that log.
+fn salvage(folder: &dyn Folder) -> Option<Contents> {
+    let log = read_log(folder).ok().flatten();
+    let snapshot = read_snapshot(folder).ok().flatten();
+    let log_start = log.as_ref().map(|log| log.disk.log().base().index);
+    match (log, snapshot) {
+        (Some(mut log), Some(file)) if file.owner == log.owner && Some(file.snapshot.index) >= log_start => {
+            log.install(file);
+            Some(log)
+        }
+        (Some(log), _) if log_start == Some(LogIndex::ZERO) => Some(log),
+        (_, Some(file)) => {
+            let mut contents = Contents::empty(file.owner.clone());
+            contents.install(file);
+            Some(contents)
+        }
+        // Entries are of no use without the state that they build on.
+        (_, None) => None,
+    }
+}
+
+/// Reads the log that [`Contents::of_stopped_node`] has found to start after `base`, without loading the snapshot.
+pub(in crate::addons::server) fn read_entries(folder: &dyn Folder, base: Base) -> Result<Log, ReadError> {
+    let mut log = match read_log(folder) {
+        Ok(Some(contents)) => contents.disk.log().clone(),
+        Err(error @ ReadError::Io { .. }) => return Err(error),
+        // Only the snapshot was salvaged.
+        Ok(None) | Err(_) => Log::default(),
+    };
+    log.install(base);
+    Ok(log)
+}
+
+/// Replays the log up to any damage. Returns `None` if there is no log, and fails if even its header is unreadable.
+fn read_log(folder: &dyn Folder) -> Result<Option<Contents>, ReadError> {
+    let Some(mut reader) = Reader::open(folder, WAL)? else { return Ok(None) };
+    let ((owner, base), extension) = reader.extended_value::<(Identity, Base), (u64, Facts)>()?;
+    let (generation, facts) = extension.unwrap_or_default();
+    let mut contents = Contents { disk: Disk::starting_after(base), facts, generation, ..Contents::empty(owner) };
+    if let Err(damage) = replay_writes(&mut reader, &mut contents) {
+        contents.damage = Some(damage);
+        return Ok(Some(contents));
+    }
+
+    // Release 0.1.2 writes no extension and doesn't update the mark, so the mark says nothing about its log.
+    let mark = extension.is_some().then(|| synced::read(folder));
+    if let Some(mark) = mark {
+        let intact = Mark { generation, length: reader.position as u64 };
+        contents.damage = mark.check(&reader.path, intact).err();
+    }
+    let torn_bytes = reader.unread_bytes();
+    if torn_bytes > 0 && contents.damage.is_none() {
+        let path = &reader.path;
+        let mut warning = format!("{path} ended in an incomplete write of {torn_bytes} bytes, which was discarded");
+        // Generations count from 1, so this is the default mark that stands in for an unreadable file.
+        if mark.is_some_and(|mark| mark.generation == 0) {
+            warning += "; the file `synced` is unreadable, so the log may instead be damaged";
+        }
+        contents.warning = Some(warning);
+    }
+    Ok(Some(contents))
+}
+
+/// Applies all intact records to `contents`, and leaves the reader in front of a torn last record, if there is one.
+fn replay_writes(reader: &mut Reader, contents: &mut Contents) -> Result<(), ReadError> {
+    // Everything up to the first empty record was synced before the file got its name, so no crash can have torn it.
+    // A bad record in that part is damage even if it is the last one.
+    let mut has_seen_empty_record = false;
+    while !has_seen_empty_record || !reader.is_at_end() {
+        let writes: Vec<Write> = reader.value()?;
+        has_seen_empty_record |= writes.is_empty();
+        for write in writes {
+            if let Write::Install { snapshot, .. } = &write {
+                // The log only names the snapshot. Its data is in a file of its own.
+                contents.announced_snapshot = Some(snapshot.base());
+            } else if contents.disk.can_take(&write) {
+                contents.disk.write(&write);
+            } else {
+                return Err(reader.damage());
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Returns `None` if there is no snapshot file.
+fn read_snapshot(folder: &dyn Folder) -> Result<Option<SnapshotFile>, ReadError> {
+    let Some(mut reader) = Reader::open(folder, SNAPSHOT)? else { return Ok(None) };
+    let (owner, base, members, length): (Identity, Base, Members, usize) = reader.value()?;
+    let mut data = Vec::with_capacity(reader.unread_bytes());
+    while let Some(part) = reader.content() {
+        data.extend_from_slice(part);
+    }
+    // The loop stops at a damaged record just as it does at the end of the file, so only the length can tell.
+    if data.len() != length {
+        return Err(reader.damage());
+    }
+    let fingerprint = reader.fingerprint();
+    // The conversion below copies the data, so the file's bytes would make a third copy in memory.
+    drop(reader);
+    Ok(Some(SnapshotFile { owner, snapshot: Snapshot::new(base, members, data.into()), fingerprint }))
+}
