@@ -11,6 +11,7 @@ use super::backlog::Backlog;
 use super::identity::Identity;
 use super::machine::Machine;
 use super::metrics::{Histogram, Metrics};
+use super::remedies::{ADD_NODE, advise};
 use super::watch::node_view;
 use crate::raft::{Hosted, Members};
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
@@ -109,7 +110,8 @@ impl Status {
         let removal = self.missed_removal(core);
         let was_reported = std::mem::replace(&mut self.has_reported_removal, removal.is_some());
         if !was_reported && let Some(removal) = removal {
-            notices.push(format!("{removal}: stop it, or add it again by sending PUT /v1/members/{id} to a member"));
+            // Adding it again as it is would overwrite its log, which after a fork has writes that no member has.
+            notices.push(advise(format!("{removal}, so stop it unless you want to add it again"), ADD_NODE));
         }
         notices
     }

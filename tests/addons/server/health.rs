@@ -1,6 +1,6 @@
 //! What a node says about whether it can serve, and how well.
 
-use crate::common::{Cluster, Node, temporary_folder, wait_for};
+use crate::common::{Cluster, Node, advice, temporary_folder, wait_for};
 
 fn wait_for_refusal(node: &Node, sentence: &str) {
     wait_for(sentence, || {
@@ -33,10 +33,10 @@ fn a_node_that_was_removed_while_it_was_down_says_so() {
     cluster.nodes[2].restart();
     // If a busy computer causes another election, the new leader tells n3. Either way it learns the members.
     wait_for_refusal(&cluster.nodes[2], "the cluster, whose members are n1 n2");
-    let advice = "stop it, or add it again by sending PUT /v1/members/n3 to a member";
+    let advice = format!("so stop it unless you want to add it again{}", advice("Add a node"));
     wait_for("a notice", || {
         let printed = cluster.nodes[2].stdout();
-        (printed.contains(advice) || printed.contains("has committed the members n1 n2")).then_some(())
+        (printed.contains(&advice) || printed.contains("has committed the members n1 n2")).then_some(())
     });
     cluster.client(0).expect("PUT /v1/members/n3 → 200");
     cluster.client(2).expect("GET /v1/health → 200");

@@ -88,11 +88,15 @@ fn the_commands_in_the_manual_recover_from_the_directories_that_are_left() {
         for name in lost {
             fs::remove_dir_all(cluster.folder.path().join(name)).unwrap();
         }
+        if lost.len() == 2 {
+            succeed(&cluster, "mkdir d3-new");
+        }
         let before = files_in(cluster.folder.path());
 
         let report = succeed(&cluster, recover);
         assert!(report.contains("latest directories of at least half"), "{report}");
         assert_eq!(report.contains("fewer than half"), lost.len() == 2, "{report}");
+        assert_eq!(report.contains("d3-new has no node's files"), lost.len() == 2, "{report}");
         let mut after = files_in(cluster.folder.path());
         after.retain(|path, _| !path.starts_with(cluster.folder.path().join("new")));
         assert!(before == after, "the input has changed");
@@ -206,10 +210,10 @@ fn bad_input_is_named_and_leaves_no_output() {
         ("d1 --out taken", "taken already exists"),
         ("d1 --out d1/sub/new", "is inside the input d1"),
         ("d1 d9 --out new", "d9 does not exist"),
-        ("d1 empty --out new", "empty has no node's files"),
+        ("empty --out new", "there are no node's files in empty"),
         ("d1/wal --out new", "d1/wal is a file"),
         ("d1 cut --out new", "Pass --salvage to use the intact part of cut"),
-        ("lost --salvage --out new", "nothing in its directory can be salvaged"),
+        ("lost --salvage --out new", "none of these directories has a usable log"),
         ("d1 --out d3/wal/new", "so no cluster was created"),
     ] {
         expect_error(&cluster, &format!("raft-playground recover {arguments} --peers $peers"), message);
@@ -217,7 +221,22 @@ fn bad_input_is_named_and_leaves_no_output() {
     expect_error(&cluster, "raft-playground dump d2", "a node is running in d2");
     expect_error(&cluster, "raft-playground dump .", "name one of them");
     expect_error(&cluster, "raft-playground dump cut", "Pass --salvage");
+    expect_error(&cluster, "raft-playground dump lost --salvage", "so no keys can be salvaged");
     assert_eq!(succeed(&cluster, "ls"), "cut\nd1\nd2\nd3\nempty\nlost\nother\ntaken\n");
+}
+
+#[test]
+fn data_directories_are_found_one_level_down() {
+    let cluster = cluster_of_the_manual();
+    succeed(&cluster, "raft-playground recover d1 --out new --peers $peers");
+    expect_error(&cluster, "raft-playground node --id n1 --data new --peers $peers", "new has no log, but new/n1 does");
+    // An earlier release would have started there.
+    succeed(&cluster, "cp d1/* new/");
+    expect_error(
+        &cluster,
+        "raft-playground recover new --out newer --peers $peers",
+        "new and new/n1 belong to different",
+    );
 }
 
 /// The file size limit kills the process at its first write of a file, with the directory of n1 half written.

@@ -48,7 +48,9 @@ impl LockedFolder {
         let absolute = std::path::absolute(path).map_err(|error| cannot_use(path, &error))?;
         let name = absolute.display();
         if is_unfinished_recovery(path) {
-            return Err(format!("{name} is the unfinished output of `recover`: run that command again"));
+            return Err(format!(
+                "{name} is the unfinished output of `recover`: delete that output, and run the command again"
+            ));
         }
         LockedFolder::create(path).map_err(|error| match error.kind() {
             ErrorKind::WouldBlock => format!(

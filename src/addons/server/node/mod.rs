@@ -241,6 +241,16 @@ impl NodeCommand {
         Ok(())
     }
 
+    /// `cluster` and `recover` keep each node's directory inside one of their own, which is easy to give by mistake.
+    fn check_level(&self) -> Result<(), Refused> {
+        let inner = self.data.join(self.id.to_string());
+        if !folder::is_new(&inner) {
+            let observation = format!("{} has no log, but {} does", self.data.display(), inner.display());
+            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
+        }
+        Ok(())
+    }
+
     /// Rejects options with which a node must not found a cluster in its new directory.
     fn check_founding(&self, founders: u8) -> Result<(), Refused> {
         let folder = self.data.display();
@@ -316,6 +326,9 @@ impl NodeCommand {
             return Err(Refused(format!("--peers does not include this node: add {id}=HOST:PORT")));
         };
         let is_new = folder::is_new(&self.data);
+        if is_new {
+            self.check_level()?;
+        }
         if is_new && !self.join {
             self.check_founding(identity.founders)?;
         }

@@ -39,14 +39,22 @@ impl Dump {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         disable_huge_pages();
         let name = self.directory.display().to_string();
-        let found = inputs::data_directories(&self.directory)?;
-        if found[0] != self.directory {
-            let example = found[0].display();
-            return Err(Refused(format!("{name} contains data directories: name one of them, such as {example}")));
+        match inputs::data_directories(&self.directory)?.first() {
+            None => return Err(Refused(format!("{name} has no node's files: check the path"))),
+            Some(inner) if *inner != self.directory => {
+                let example = inner.display();
+                return Err(Refused(format!("{name} contains data directories: name one of them, such as {example}")));
+            }
+            Some(_) => {}
         }
         let folder = inputs::open(&self.directory)?;
-        let Contents { owner, disk, warning, damage, .. } =
-            Contents::of_stopped_node(&folder).map_err(|error| inputs::unusable(&error))?;
+        let contents = Contents::of_stopped_node(&folder).map_err(|error| inputs::unusable(&error))?;
+        if !contents.has_store()
+            && let Some(damage) = &contents.damage
+        {
+            return Err(inputs::unusable(damage));
+        }
+        let Contents { owner, disk, warning, damage, .. } = contents;
         self.salvage.check(&name, damage.as_ref())?;
 
         let included = describe_entries(disk.log());

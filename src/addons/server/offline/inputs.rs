@@ -29,8 +29,8 @@ impl Salvage {
     }
 }
 
-/// Returns `path` if it is a node's data directory, and otherwise the data directories in it, as in a backup or the
-/// `--data` of `cluster`. The result is never empty.
+/// Returns `path` if it is a node's data directory, followed by the data directories in it, as in a backup or the
+/// `--data` of `cluster`. It has both if a node was started one level too high.
 pub(super) fn data_directories(path: &Path) -> Result<Vec<PathBuf>, Refused> {
     let name = path.display();
     let cannot_read = |error| Refused(format!("cannot read {name} ({error}): check the path and its permissions"));
@@ -42,16 +42,10 @@ pub(super) fn data_directories(path: &Path) -> Result<Vec<PathBuf>, Refused> {
         }
         Err(error) => return Err(cannot_read(error)),
     }
-    if !folder::is_new(path) {
-        return Ok(vec![path.into()]);
-    }
-
-    let mut inner = private_files::list(path).map_err(cannot_read)?;
-    inner.retain(|inner| !folder::is_new(inner));
-    if inner.is_empty() {
-        return Err(Refused(format!("{name} has no node's files: check the path, and name only what is left")));
-    }
-    Ok(inner)
+    let mut directories = vec![path.to_path_buf()];
+    directories.extend(private_files::list(path).map_err(cannot_read)?);
+    directories.retain(|directory| !folder::is_new(directory));
+    Ok(directories)
 }
 
 /// Opens a data directory, and keeps nodes out of it until the result is dropped.
@@ -73,7 +67,7 @@ pub(super) fn unusable(error: &ReadError) -> Refused {
     Refused(match error {
         ReadError::Io { .. } => format!("{error}: {PERMISSIONS}"),
         ReadError::BadFile { .. } => {
-            format!("{error}, and nothing in its directory can be salvaged: use other nodes' directories or a backup")
+            format!("{error}, so no keys can be salvaged from its directory: name only other directories, or a backup")
         }
     })
 }

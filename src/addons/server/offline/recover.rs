@@ -45,10 +45,7 @@ pub(crate) struct Recover {
 impl Recover {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
         disable_huge_pages();
-        let mut directories = Vec::new();
-        for path in &self.directories {
-            directories.extend(inputs::data_directories(path)?);
-        }
+        let directories = self.find_directories()?;
         let output = Output::check(&self.out, &self.directories)?;
         let survivors = self.read_survivors(&directories)?;
         report::print_survivors(&survivors);
@@ -56,8 +53,8 @@ impl Recover {
         let source = choose_source(&survivors)?;
         let recovery = Recovery::load(source)?;
         report::print_choice(source, recovery.keys());
-        print_left_out(&recovery, source, &survivors)?;
         report::print_condition(source, &survivors);
+        print_left_out(&recovery, source, &survivors)?;
         // A cluster must not come into being without its operator seeing what it lacks.
         if output::is_stdout_lost() {
             return Err(Refused("the report could not be printed, so no cluster was created".into()));
@@ -69,6 +66,26 @@ impl Recover {
         output.write(&cluster, nodes)?;
         report::print_start_commands(&cluster.name, &output, &self.peers);
         Ok(ExitCode::SUCCESS)
+    }
+
+    /// An empty directory is what a replaced disk looks like, so it is no error as long as there are others.
+    fn find_directories(&self) -> Result<Vec<PathBuf>, Refused> {
+        let mut directories = Vec::new();
+        let mut empty = Vec::new();
+        for path in &self.directories {
+            let found = inputs::data_directories(path)?;
+            if found.is_empty() {
+                empty.push(path.display().to_string());
+            }
+            directories.extend(found);
+        }
+        if directories.is_empty() {
+            return Err(Refused(format!("there are no node's files in {}: check the path", empty.join(" or "))));
+        }
+        for name in empty {
+            println!("Warning: {name} has no node's files, so it is skipped.");
+        }
+        Ok(directories)
     }
 
     fn read_survivors(&self, directories: &[PathBuf]) -> Result<Vec<Survivor>, Refused> {
@@ -92,6 +109,7 @@ fn print_left_out(recovery: &Recovery, source: &Survivor, survivors: &[Survivor]
         report::print_left_out(&left_out, other, source);
     }
     if is_all_kept && survivors.len() > 1 {
+        println!();
         println!("No entry of another log is left out.");
     }
     Ok(())
@@ -111,7 +129,7 @@ impl From<RecoveryError> for Refused {
                 program()
             )),
             RecoveryError::NoEntries => {
-                Refused("these directories have no log entries: use other nodes' directories or a backup".into())
+                Refused("none of these directories has a usable log: name other directories, or a backup".into())
             }
         }
     }

@@ -35,15 +35,17 @@ pub(super) fn print_survivors(survivors: &[Survivor]) {
     }
     print_table(&rows);
 
-    for Survivor { name, stop_reason, warning, damage, .. } in survivors {
+    for Survivor { name, stop_reason, warning, damage, has_store, .. } in survivors {
         if let Some(reason) = stop_reason {
             println!("The node in {name} had stopped itself: {reason}.");
         }
         if let Some(warning) = warning {
             println!("Warning: {warning}.");
         }
-        if let Some(damage) = damage {
-            println!("Warning: {damage}, so only the intact part of {name} is used.");
+        match damage {
+            Some(damage) if *has_store => println!("Warning: {damage}, so only the intact part of {name} is used."),
+            Some(damage) => println!("Warning: {damage}, so the log of {name} can only be compared with the others."),
+            None => {}
         }
     }
 }
@@ -60,18 +62,20 @@ fn print_table(rows: &[[String; COLUMNS.len()]]) {
 pub(super) fn print_choice(source: &Survivor, keys: usize) {
     let keys = if keys == 1 { "1 key".to_string() } else { format!("{keys} keys") };
     println!();
-    println!(
-        "The log of {} is the most up to date. All its entries are kept, committed or not, which gives {keys}.",
-        source.name
-    );
+    println!("The new cluster gets the whole log of {}, committed or not, which gives {keys}.", source.name);
 }
 
 pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Survivor) {
+    let has_store = other.has_store;
     let other = &other.name;
     let source = &source.name;
     let comparison = format!("compare the output of `{} dump` for {other} and {source}", program());
     match left_out.compacted {
         Compacted::Kept => {}
+        Compacted::Forked { up_to } if !has_store => {
+            println!();
+            println!("The lost snapshot of {other} had the entries up to {up_to}, some of which are left out.");
+        }
         Compacted::Forked { up_to } => {
             println!();
             println!("The cluster has forked: the snapshot in {other} has committed entries that are left out.");
@@ -84,12 +88,12 @@ pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Surv
         }
     }
     if !left_out.doubtful_writes.is_empty() {
-        println!("These writes among them are either left out or were replaced by later ones:");
+        println!("These writes among them are left out, have failed, or were replaced by later ones:");
         print_entries(&left_out.doubtful_writes);
     }
     if !left_out.entries.is_empty() {
         println!();
-        println!("These entries of {other} are left out. If the cluster has forked, they may have been acknowledged:");
+        println!("These entries of {other} are left out. Each may have succeeded, failed, or never been committed:");
         print_entries(&left_out.entries);
     }
 }

@@ -31,11 +31,15 @@ pub(in crate::addons::server) struct Survivor {
     pub warning: Option<String>,
     /// Set if only a part of the directory is intact.
     pub damage: Option<ReadError>,
+    /// False if the snapshot is lost. The entries after it can then be reported, but not recovered.
+    pub has_store: bool,
 }
 
 impl Survivor {
     pub(in crate::addons::server) fn read(name: String, folder: Arc<dyn Folder>) -> Result<Survivor, RecoveryError> {
-        let Contents { owner, disk, facts, warning, damage, .. } = Contents::of_stopped_node(&*folder)?;
+        let contents = Contents::of_stopped_node(&*folder)?;
+        let has_store = contents.has_store();
+        let Contents { owner, disk, facts, warning, damage, .. } = contents;
         let Ok(id_in_snapshot) = id_in_snapshot(&disk) else {
             return Err(RecoveryError::UnreadableSnapshot { directory: name });
         };
@@ -47,12 +51,13 @@ impl Survivor {
             id_in_log: id_in_snapshot.or_else(|| first_proposed_id(log)),
             base: log.base(),
             last: last_entry(log),
-            members: latest_members(&disk, owner.founders),
+            members: if has_store { latest_members(&disk, owner.founders) } else { None },
             stop_reason: stop_reason(&*folder),
             folder,
             owner,
             warning,
             damage,
+            has_store,
         })
     }
 
@@ -92,20 +97,21 @@ impl Survivor {
     /// Whether this log is the more up-to-date one, although it lacks the ID that `other` has committed.
     fn overtakes_without_id(&self, other: &Survivor) -> bool {
         let has_other_committed_id = other.cluster_id.is_some() && other.cluster_id == other.id_in_log;
-        has_other_committed_id && self.position() >= other.position() && self.id_in_log != other.cluster_id
+        let lacks_id = self.has_store && self.id_in_log != other.cluster_id;
+        has_other_committed_id && lacks_id && self.position() >= other.position()
     }
 }
 
-/// Returns the directory with the most up-to-date log, and of several such directories the first.
+/// Returns the directory with the most up-to-date log that can be used, and of several such directories the first.
 pub(in crate::addons::server) fn choose_source(survivors: &[Survivor]) -> Result<&Survivor, RecoveryError> {
     for (position, first) in survivors.iter().enumerate() {
         if let Some(second) = survivors[position + 1..].iter().find(|second| first.is_foreign_to(second)) {
             return Err(RecoveryError::DifferentClusters { first: first.name.clone(), second: second.name.clone() });
         }
     }
-    let with_entries = survivors.iter().filter(|survivor| survivor.has_entries());
+    let candidates = survivors.iter().filter(|survivor| survivor.has_store && survivor.has_entries());
     // Of equal elements, `max_by_key` returns the last.
-    with_entries.rev().max_by_key(|survivor| survivor.position()).ok_or(RecoveryError::NoEntries)
+    candidates.rev().max_by_key(|survivor| survivor.position()).ok_or(RecoveryError::NoEntries)
 }
 
 fn last_entry(log: &Log) -> Base {

@@ -79,6 +79,11 @@ impl Contents {
         }
     }
 
+    /// Whether the keys and values can be computed. They can't if a salvaged log lacks the snapshot that it builds on.
+    pub(in crate::addons::server) fn has_store(&self) -> bool {
+        self.disk.snapshot().is_some() || self.disk.log().base().index == LogIndex::ZERO
+    }
+
     /// Adds the snapshot to what [`read_log`] has found, and fails unless both are intact.
     ///
     /// The snapshot must be the one that the log starts after, or the one that it announces: a crash may have come
@@ -119,26 +124,27 @@ fn missing_log(folder: &dyn Folder) -> ReadError {
     ReadError::misplaced(&folder.path(WAL), "is missing")
 }
 
-/// The latest state that the intact parts of a damaged directory add up to. Like a backup, it is one that the node has
-/// been in, or a prefix of that log.
+/// What the intact parts of a damaged directory add up to. Like a backup, that is a state that the node has been in,
+/// or a prefix of that log. If the snapshot is lost, only the entries after it are left (see [`Contents::has_store`]).
 fn salvage(folder: &dyn Folder) -> Option<Contents> {
-    let log = read_log(folder).ok().flatten();
     let snapshot = read_snapshot(folder).ok().flatten();
-    let log_start = log.as_ref().map(|log| log.disk.log().base().index);
-    match (log, snapshot) {
-        (Some(mut log), Some(file)) if file.owner == log.owner && Some(file.snapshot.index) >= log_start => {
-            log.install(file);
-            Some(log)
-        }
-        (Some(log), _) if log_start == Some(LogIndex::ZERO) => Some(log),
-        (_, Some(file)) => {
-            let mut contents = Contents::empty(file.owner.clone());
+    let Ok(Some(mut contents)) = read_log(folder) else {
+        let file = snapshot?;
+        let mut contents = Contents::empty(file.owner.clone());
+        contents.install(file);
+        return Some(contents);
+    };
+    if let Some(file) = snapshot {
+        let log = contents.disk.log();
+        // The damage may have cut off the entries of the node's own snapshot, and the announcement of it.
+        let is_own_and_recent = file.owner == contents.owner && file.snapshot.index >= log.base().index;
+        // Equal logs give equal snapshots, so another node's will do if it fits.
+        let fits_log = log.digest_at(file.snapshot.index) == Some(file.snapshot.digest);
+        if is_own_and_recent || fits_log {
             contents.install(file);
-            Some(contents)
         }
-        // Entries are of no use without the state that they build on.
-        (_, None) => None,
     }
+    Some(contents)
 }
 
 /// Reads the log that [`Contents::of_stopped_node`] has found to start after `base`, without loading the snapshot.

@@ -135,6 +135,25 @@ fn damage_at_any_byte_of_the_log_is_noticed_and_leaves_an_earlier_state() {
 }
 
 #[test]
+fn a_log_without_its_snapshot_is_reported_and_can_use_that_of_another_node() {
+    let without_snapshot = directory(3, "1:#1 * 1:a=1 | 1:b=1 1:c=1").with("snapshot", None);
+    let survivors = [survivor("damaged", without_snapshot.clone()), survivor("behind", directory(3, "1:#1 * 1:a=1"))];
+    assert!(matches!(choose_source(&survivors[..1]), Err(RecoveryError::NoEntries)));
+    let source = choose_source(&survivors).ok().unwrap();
+    let left_out = Recovery::load(source).ok().unwrap().left_out_from(&survivors[0]).ok().unwrap();
+    assert_eq!((source.name.as_str(), indexes(&left_out.entries)), ("behind", vec![3, 4]));
+
+    // The number of founders is part of a file's owner.
+    for (log, keys) in [("1:#1 1:a=1 |", Some(3)), ("1:#1 1:a=2 |", None)] {
+        let snapshot = directory(2, log).read("snapshot").unwrap();
+        let mixed = [survivor("mixed", without_snapshot.with("snapshot", Some(&snapshot)))];
+        let recovery = choose_source(&mixed).and_then(Recovery::load).ok();
+        assert_eq!(recovery.as_ref().map(Recovery::keys), keys);
+        assert!(recovery.is_none_or(|recovery| recovery.left_out_from(&mixed[0]).is_ok()));
+    }
+}
+
+#[test]
 fn a_directory_that_changes_between_two_reads_is_rejected() {
     let folder = directory(3, "1:a=1");
     let source = survivor("changing", folder.clone());
