@@ -36,7 +36,7 @@ fn after_two_folders_are_restored_a_node_stops_instead_of_serving_other_data() {
     let report = recover(&directories, copies.path(), &cluster.peers());
     let mut recovered = start_as_printed(&report);
     let kept = recovered[0].client.insist("GET", "/v1/keys/x", None).1["value"].clone();
-    let sign = if kept == "monday" { r#"put "x" "tuesday""# } else { "The cluster has forked" };
+    let sign = if kept == "monday" { r#"put "x" "tuesday""# } else { "points to a fork" };
     assert!(report.contains(sign), "{kept}: {report}");
 }
 

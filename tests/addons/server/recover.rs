@@ -1,5 +1,5 @@
-//! `raft-playground recover` and `dump`. The simulation loses random directories, and src/addons/server/tests/recovery.rs
-//! has the cases of two logs that differ.
+//! `raft-playground recover` and `dump`. The simulation loses random directories, and
+//! src/addons/server/tests/recovery.rs has the cases of two logs that differ.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,7 +1,7 @@
 //! Finds the full name of the cluster that a new node is about to join.
 //!
-//! The name of a recovered cluster ends in its ID, which `--cluster` may omit. A member has that ID in its directory, but
-//! a node that starts with `--join` and an empty one has to ask.
+//! The name of a recovered cluster ends in its ID, which `--cluster` may omit. A member has that ID in its directory,
+//! but a node that starts with `--join` and an empty one has to ask.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -78,7 +78,7 @@ pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Surv
         }
         Compacted::Forked { up_to } => {
             println!();
-            println!("The cluster has forked: the snapshot in {other} has committed entries that are left out.");
+            println!("The snapshot in {other} has committed entries that are left out, which points to a fork.");
             println!("It replaces the entries up to {up_to}, so they can't be listed: {comparison}.");
         }
         Compacted::NotComparable { up_to } => {
@@ -139,9 +139,12 @@ pub(super) fn print_condition(source: &Survivor, survivors: &[Survivor]) {
     }
 }
 
+fn is_loopback(address: &str) -> bool {
+    address.starts_with("localhost:") || address.parse().is_ok_and(|address: SocketAddr| address.ip().is_loopback())
+}
+
 pub(super) fn print_start_commands(cluster: &str, output: &Output, peers: &Addresses) {
     let program = program();
-    let is_remote = |address: &String| address.parse().is_ok_and(|address: SocketAddr| !address.ip().is_loopback());
     let list = quoted(access::format_addresses(peers));
     println!();
     println!("Created the cluster `{cluster}`. Start its nodes with:");
@@ -152,7 +155,7 @@ pub(super) fn print_start_commands(cluster: &str, output: &Output, peers: &Addre
 
     let count = peers.len();
     let has_no_gaps = peers.keys().last().is_some_and(|last| usize::from(last.0) == count);
-    if peers.values().any(is_remote) {
+    if !peers.values().all(|address| is_loopback(address)) {
         println!("Move each directory to its machine first, and add --secret-file or set RAFT_PLAYGROUND_SECRET.");
     } else if has_no_gaps {
         println!("Or start all of them on this machine, at the ports that `cluster` chooses:");

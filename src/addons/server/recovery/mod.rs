@@ -1,9 +1,9 @@
 //! Founds a new cluster from the directories of stopped nodes.
 //!
 //! If the directories include one from every majority of the voters, the most up-to-date log among them has every
-//! committed entry (paper, §5.4.1). A node doesn't store its commit index, so the whole log counts, as it would if that
-//! node won an election. Its entries are applied, and each new node gets the result as a snapshot with the new members.
-//! No election among old and empty directories is involved, so it doesn't matter whether the log is a voter's.
+//! committed entry (paper, §5.4.1). A node doesn't store its commit index, so the whole log counts, as it would if
+//! that node won an election. Its entries are applied, and each new node gets the result as a snapshot with the new
+//! members. No election is involved, so it doesn't matter whether the log is a voter's.
 //!
 //! The new cluster has its own ID and name, which keep it apart from the old one (see `identity.rs`).
 //!
@@ -103,8 +103,8 @@ pub(super) struct NewCluster {
 impl NewCluster {
     /// Fills an empty directory for one of the voters.
     pub(super) fn write(&self, node: NodeId, folder: Arc<dyn Folder>) -> io::Result<()> {
-        // Like a node that has joined, it gets the members from its snapshot. Their numbers may therefore have gaps, and
-        // it starts with or without `--join`.
+        // Like a node that has joined, it gets the members from its snapshot. Their numbers may therefore have gaps,
+        // and it starts with or without `--join`.
         let owner = Identity { node, cluster: self.name.clone(), founders: 0 };
         let facts = Facts { cluster_id: Some(self.id), ..Facts::default() };
         storage::write_directory(folder, owner, &self.snapshot, facts)

@@ -78,8 +78,8 @@ impl Survivor {
         Ok(())
     }
 
-    /// Whether the two directories can't be from one cluster. Those of release 0.1.2 have no ID, so two clusters of that
-    /// release with the same name and size look like a fork.
+    /// Whether the two directories can't be from one cluster. Those of release 0.1.2 have no ID, so two clusters of
+    /// that release with the same name and size look like a fork.
     fn is_foreign_to(&self, other: &Survivor) -> bool {
         if self.owner.cluster != other.owner.cluster {
             return true;
