@@ -132,12 +132,20 @@ impl Cluster {
 
     /// The most resident memory that a node has had, in MB. Only Linux tells; elsewhere it is NaN.
     pub fn peak_memory(&self) -> f64 {
-        let kilobytes = |process: &Child| {
-            let status = std::fs::read_to_string(format!("/proc/{}/status", process.id())).ok()?;
-            status.split_once("VmHWM:")?.1.split_whitespace().next()?.parse().ok()
-        };
-        self.processes.iter().flatten().filter_map(kilobytes).fold(f64::NAN, f64::max) * 1024.0 / 1e6
+        self.processes.iter().flatten().filter_map(peak_memory_of).fold(f64::NAN, f64::max)
     }
+
+    /// The directory with the nodes' data directories.
+    pub fn path(&self) -> &Path {
+        self.folder.path()
+    }
+}
+
+/// The most resident memory that a running process has had, in MB.
+pub fn peak_memory_of(process: &Child) -> Option<f64> {
+    let status = std::fs::read_to_string(format!("/proc/{}/status", process.id())).ok()?;
+    let kilobytes: f64 = status.split_once("VmHWM:")?.1.split_whitespace().next()?.parse().ok()?;
+    Some(kilobytes * 1024.0 / 1e6)
 }
 
 impl Drop for Cluster {

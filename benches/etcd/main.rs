@@ -11,6 +11,7 @@ mod catch_up;
 mod client;
 mod cluster;
 mod distance;
+mod recovery;
 mod slow_link;
 
 use std::path::Path;
@@ -25,8 +26,8 @@ use cluster::{Cluster, System};
 
 type Result<T, E = Box<dyn std::error::Error + Send + Sync>> = std::result::Result<T, E>;
 
-/// The last two run without etcd.
-const PARTS: [&str; 10] = [
+/// The last three run without etcd.
+const PARTS: [&str; 11] = [
     "writes-1",
     "writes-64",
     "reads-1",
@@ -37,6 +38,7 @@ const PARTS: [&str; 10] = [
     "slow-link",
     "watcher",
     "million",
+    "recovery",
 ];
 const KEYS: u32 = 1_000;
 const MANY_KEYS: u32 = 1_000_000;
@@ -216,7 +218,13 @@ async fn run() -> Result<()> {
     if wants("watcher") {
         watcher(start(System::Ours)?).await?;
     }
-    if wants("million") { million(start(System::Ours)?).await } else { Ok(()) }
+    if wants("million") {
+        million(start(System::Ours)?).await?;
+    }
+    if wants("recovery") {
+        recovery::compare(start(System::Ours)?, ours).await?;
+    }
+    Ok(())
 }
 
 #[tokio::main(flavor = "current_thread")]
