@@ -118,10 +118,9 @@ impl Backlog {
         let current_wait = self.wait(now);
         let warning = if current_wait >= STUCK_TIME {
             format!("{id} has been waiting for its disk for {current_wait:.1?}")
-        } else if let Some(wait) = finished_wait {
-            format!("{id} has a slow disk: a write took {wait:.1?}")
         } else {
-            return None;
+            let wait = finished_wait?;
+            format!("{id} has a slow disk: a write took {wait:.1?}")
         };
         self.last_warning = Some(now);
         Some(warning)
