@@ -62,12 +62,14 @@ fn indexes(entries: &[(LogIndex, Entry)]) -> Vec<u64> {
     entries.iter().map(|(index, _)| index.0).collect()
 }
 
+/// The chosen log, the other one, and then its compacted part, its left-out entries and its doubtful writes.
+type Case = (&'static str, &'static str, Compacted, &'static [u64], &'static [u64]);
+
 #[test]
 fn every_entry_that_the_chosen_log_lacks_is_reported() {
     let forked = |index| Compacted::Forked { up_to: LogIndex(index) };
     let not_comparable = |index| Compacted::NotComparable { up_to: LogIndex(index) };
-    let cases: [(&str, &str, Compacted, &[u64], &[u64]); 13] = [
-        // The chosen log, the other one, and then its compacted part, its left-out entries and its doubtful writes.
+    let cases: &[Case] = &[
         ("1:a=1 1:b=1", "1:a=1", Compacted::Kept, &[], &[]),
         ("1:a=1 1:b=1 |", "", Compacted::Kept, &[], &[]),
         ("1:a=1 | 1:b=1", "1:a=1 1:b=1 |", Compacted::Kept, &[], &[]),
@@ -84,7 +86,7 @@ fn every_entry_that_the_chosen_log_lacks_is_reported() {
         ("1:a=1 1:b=1 | 3:c=1", "1:a=1 1:x=1 1:y=1", not_comparable(2), &[3], &[2]),
         ("1:a=1 1:b=1 | 3:c=1", "1:a=1 2:b=1", not_comparable(2), &[2], &[]),
     ];
-    for (chosen, other, compacted, entries, doubtful) in cases {
+    for &(chosen, other, compacted, entries, doubtful) in cases {
         let survivors = [survivor("chosen", directory(3, chosen)), survivor("other", directory(3, other))];
         let source = choose_source(&survivors).ok().unwrap();
         assert_eq!(source.name, "chosen", "{chosen} / {other}");
