@@ -113,13 +113,19 @@ impl Writer {
     }
 
     /// Appends raw bytes.
-    pub(super) fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<()> {
         // This write replaces the modification time, which may be the only sign of somebody else's.
         let was_untouched = self.written.modified == Some(self.file.modified()?);
         self.written.add(bytes);
         self.file.write_all(bytes)?;
         self.written.modified = if was_untouched { Some(self.file.stamp()?) } else { None };
         Ok(())
+    }
+
+    /// Appends bytes as one record.
+    pub(super) fn push_bytes(&mut self, content: &[u8]) -> io::Result<()> {
+        self.write(&record::header_of(self.written.length, content))?;
+        self.write(content)
     }
 
     /// Appends a value as one record.

@@ -5,6 +5,7 @@
 
 use std::cmp::Ordering;
 use std::collections::VecDeque;
+use std::iter::once;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -98,6 +99,14 @@ fn request_id(request: &Request) -> Option<u64> {
         Some((WITH_ID, id)) => Some(id),
         _ => None,
     }
+}
+
+fn encode_each(values: impl IntoIterator<Item = impl Serialize>) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    for value in values {
+        postcard::to_extend(&value, &mut bytes).expect("all lengths are known");
+    }
+    bytes
 }
 
 fn shard(hash: u64) -> usize {
@@ -221,6 +230,19 @@ impl Machine {
         let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, size).collect();
         postcard::to_slice(&state, Arc::make_mut(&mut bytes)).expect("it has this size");
         bytes
+    }
+
+    /// The same bytes as [`Machine::encode`], a shard at a time, for a caller that needn't hold all of them.
+    pub(super) fn encode_in_parts(&self) -> impl Iterator<Item = Vec<u8>> {
+        // postcard writes a list as its length followed by its items.
+        let outcome_count: usize = self.outcomes.iter().map(|shard| shard.len()).sum();
+        let pairs = self.stores.iter().map(|store| encode_each(store.iter().map(|pair| (&pair.key, &pair.value))));
+        let outcomes = self.outcomes.iter().map(|shard| encode_each(shard.iter()));
+        let parts = once(encode_each([(self.writes_with_id, self.keys)]))
+            .chain(pairs)
+            .chain(once(encode_each([outcome_count])))
+            .chain(outcomes);
+        parts.filter(|part| !part.is_empty())
     }
 
     /// Whether [`Machine::decode`] would succeed. It copies no key and no value.

@@ -28,7 +28,7 @@ use super::files::{Folder, ReadError};
 use super::identity::{ClusterId, Facts, Identity};
 use super::machine::{Machine, Unreadable};
 use super::storage::{self, Contents};
-use crate::raft::{Base, Members, Snapshot};
+use crate::raft::{Base, Members};
 use crate::types::{NodeId, NodeSet};
 use left_out::Outline;
 
@@ -88,8 +88,7 @@ impl Recovery {
     pub(super) fn into_cluster(mut self, id: ClusterId, voters: NodeSet) -> NewCluster {
         self.machine.apply(&id.proposal().for_store(true));
         let members = Members { voters, ..Members::default() };
-        let snapshot = Arc::new(Snapshot::new(self.last, members, self.machine.encode()));
-        NewCluster { name: id.recovered_name(&self.former_name), id, snapshot }
+        NewCluster { name: id.recovered_name(&self.former_name), id, last: self.last, members, machine: self.machine }
     }
 }
 
@@ -97,7 +96,9 @@ impl Recovery {
 pub(super) struct NewCluster {
     pub name: String,
     id: ClusterId,
-    snapshot: Arc<Snapshot>,
+    last: Base,
+    members: Members,
+    machine: Machine,
 }
 
 impl NewCluster {
@@ -107,6 +108,6 @@ impl NewCluster {
         // and it starts with or without `--join`.
         let owner = Identity { node, cluster: self.name.clone(), founders: 0 };
         let facts = Facts { cluster_id: Some(self.id), ..Facts::default() };
-        storage::write_directory(folder, owner, &self.snapshot, facts)
+        storage::write_directory(folder, owner, facts, self.last, self.members, &self.machine)
     }
 }

@@ -144,7 +144,7 @@ impl Storage {
             // `prepare_snapshot` has already written the node's own snapshots, but not one from the leader.
             if let Write::Install { .. } = write {
                 // One fsync is enough here, because the log has to wait for the whole snapshot anyway.
-                self.files.prepare_snapshot_in_parts(snapshot, usize::MAX)?;
+                self.files.write_snapshot(snapshot, usize::MAX)?;
             }
             self.snapshot_file = Some(self.files.replace_snapshot(snapshot.index)?);
             let old_wal = self.rewrite_log()?;

@@ -8,10 +8,10 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use super::{DIRECTORY, HAS_WAL, PARTIAL, SNAPSHOT, WAL};
 use crate::addons::server::files::{Fingerprint, Folder, Writer, cannot_write};
 use crate::addons::server::identity::{Facts, Identity};
-use crate::addons::server::record;
+use crate::addons::server::machine::Machine;
 use crate::addons::server::synced::{self, Mark, Marker};
 use crate::protocol::Durable;
-use crate::raft::{Disk, Snapshot, Write};
+use crate::raft::{Base, Disk, Members, Snapshot, Write};
 use crate::types::LogIndex;
 
 /// A large file is written and synced in parts. Otherwise an fsync of the log could have to wait for all of it.
@@ -31,22 +31,33 @@ pub(super) fn is_partial(name: &str) -> bool {
     name == partial_log() || digits.parse().is_ok_and(|index| name == partial_snapshot(LogIndex(index)))
 }
 
-/// Durably fills an empty directory, as if its owner had installed `snapshot` and then stopped.
+/// Durably fills an empty directory, as if its owner had installed a snapshot of `machine` and then stopped.
+///
+/// The snapshot is written as it is encoded, because holding all of it would take half as much memory again.
 pub(in crate::addons::server) fn write_directory(
     folder: Arc<dyn Folder>,
     owner: Identity,
-    snapshot: &Arc<Snapshot>,
     facts: Facts,
+    base: Base,
+    members: Members,
+    machine: &Machine,
 ) -> io::Result<()> {
-    let mut disk = Disk::default();
-    disk.write(&Write::TermAndVote { term: snapshot.term, vote: None });
-    disk.write(&Write::Install { term: None, snapshot: snapshot.clone() });
+    let length: usize = machine.encode_in_parts().map(|part| part.len()).sum();
+    let name = partial_snapshot(base.index);
+    let mut writer = Writer::create(&*folder, &name, SNAPSHOT, &(&owner, base, members, length))?;
+    for part in machine.encode_in_parts() {
+        writer.push_bytes(&part)?;
+    }
+    writer.file.sync()?;
+    drop(writer);
+    folder.rename(&name, SNAPSHOT)?;
 
-    let files = Files::new(folder.clone(), owner);
-    files.write_snapshot(snapshot, usize::MAX)?;
-    folder.rename(&partial_snapshot(snapshot.index), SNAPSHOT)?;
+    // The log needs only to know where the snapshot ends.
+    let mut disk = Disk::default();
+    disk.write(&Write::TermAndVote { term: base.term, vote: None });
+    disk.write(&Write::Install { term: None, snapshot: Arc::new(Snapshot::new(base, members, Arc::default())) });
     let first_generation = 1;
-    files.prepare_log(&disk, first_generation, facts)?;
+    Files::new(folder.clone(), owner).prepare_log(&disk, first_generation, facts)?;
     folder.rename(&partial_log(), WAL)?;
     folder.create(HAS_WAL)?;
     folder.sync()
@@ -87,29 +98,26 @@ impl Files {
 
     /// Writes a snapshot beside the one in use. [`Write::Compact`] then puts it in its place.
     pub(in crate::addons::server) fn prepare_snapshot(&self, snapshot: &Snapshot) -> Result<(), String> {
-        self.prepare_snapshot_in_parts(snapshot, PART_BYTES)
+        self.write_snapshot(snapshot, PART_BYTES)
     }
 
     /// Writes a snapshot under its temporary name, with an fsync after every `bytes_per_sync` bytes and at the end.
-    pub(super) fn prepare_snapshot_in_parts(&self, snapshot: &Snapshot, bytes_per_sync: usize) -> Result<(), String> {
-        let written =
-            self.write_snapshot(snapshot, bytes_per_sync).map_err(|error| self.cannot_write(SNAPSHOT, &error))?;
+    pub(super) fn write_snapshot(&self, snapshot: &Snapshot, bytes_per_sync: usize) -> Result<(), String> {
+        let write = || -> io::Result<Fingerprint> {
+            let header = (&self.identity, snapshot.base(), snapshot.members, snapshot.data.len());
+            let mut writer = Writer::create(&*self.folder, &partial_snapshot(snapshot.index), SNAPSHOT, &header)?;
+            for synced_together in snapshot.data.chunks(bytes_per_sync) {
+                for part in synced_together.chunks(PART_BYTES) {
+                    writer.push_bytes(part)?;
+                }
+                writer.file.sync()?;
+                self.snapshot_syncs.fetch_add(1, Ordering::Relaxed);
+            }
+            Ok(writer.written)
+        };
+        let written = write().map_err(|error| self.cannot_write(SNAPSHOT, &error))?;
         self.prepared().insert(snapshot.index, written);
         Ok(())
-    }
-
-    fn write_snapshot(&self, snapshot: &Snapshot, bytes_per_sync: usize) -> io::Result<Fingerprint> {
-        let header = (&self.identity, snapshot.base(), snapshot.members, snapshot.data.len());
-        let mut writer = Writer::create(&*self.folder, &partial_snapshot(snapshot.index), SNAPSHOT, &header)?;
-        for synced_together in snapshot.data.chunks(bytes_per_sync) {
-            for part in synced_together.chunks(PART_BYTES) {
-                writer.write(&record::header_of(writer.written.length, part))?;
-                writer.write(part)?;
-            }
-            writer.file.sync()?;
-            self.snapshot_syncs.fetch_add(1, Ordering::Relaxed);
-        }
-        Ok(writer.written)
     }
 
     /// Removes a prepared snapshot that won't be used. If that fails, the next start removes it.

@@ -74,3 +74,14 @@ fn a_full_shard_answers_as_the_store_of_the_simulation() {
         assert_eq!(machine.keys(), store.iter().len());
     }
 }
+
+#[test]
+fn the_parts_of_a_snapshot_add_up_to_its_data() {
+    let mut machine = Machine::default();
+    for id in 0..300 {
+        machine.apply(&put(id, &(id % 200).to_string(), "value"));
+    }
+    for machine in [Machine::default(), machine] {
+        assert_eq!(machine.encode_in_parts().flatten().collect::<Vec<_>>(), *machine.encode());
+    }
+}
