@@ -36,6 +36,7 @@ const LAYERS: &[&[&str]] = &[
     &["addons::room::server", "addons::server::node", "addons::tester::command", "addons::history::command"],
     &["addons::room::client"],
     &["addons::room::apply", "addons::room::steer", "addons::server::cluster"],
+    &["addons::server::offline"],
     &["wasm", "cli"],
     &["main"],
 ];

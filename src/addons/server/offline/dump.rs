@@ -11,7 +11,6 @@ use crate::addons::server::machine::{ID_KEY, Machine, Unreadable};
 use crate::addons::server::node::disable_huge_pages;
 use crate::addons::server::storage::Contents;
 use crate::host::output;
-use crate::raft::Log;
 use crate::sim::Refused;
 use crate::types::LogIndex;
 
@@ -57,7 +56,7 @@ impl Dump {
         let Contents { owner, disk, warning, damage, .. } = contents;
         self.salvage.check(&name, damage.as_ref())?;
 
-        let included = describe_entries(disk.log());
+        let included = describe_entries(disk.log().base().index, disk.log().last_index());
         let machine = Machine::after_all_entries(disk).map_err(|Unreadable| inputs::unreadable_snapshot(&name))?;
         if let Some(warning) = warning {
             output::report(format_args!("warning: {warning}"));
@@ -71,9 +70,8 @@ impl Dump {
     }
 }
 
-fn describe_entries(log: &Log) -> String {
-    let base = log.base().index;
-    let last = log.last_index();
+/// `base` is the last entry of the snapshot, and `last` that of the log.
+fn describe_entries(base: LogIndex, last: LogIndex) -> String {
     let snapshot = format!("its snapshot, up to entry {base}");
     let entries = if base.next() == last {
         format!("entry {last} of its log, which may not have been committed")

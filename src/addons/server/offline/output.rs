@@ -67,7 +67,7 @@ impl Output {
             drop(std::fs::remove_dir_all(&self.unfinished));
             return Err(cannot_write(error));
         }
-        private_files::sync_ancestors(&self.path).map_err(cannot_write)
+        Ok(())
     }
 
     fn fill_and_rename(&self, cluster: &NewCluster, nodes: NodeSet) -> io::Result<()> {
@@ -76,7 +76,7 @@ impl Output {
             cluster.write(node, Arc::new(folder))?;
         }
         note_recovered(&self.unfinished, &cluster.name, nodes)?;
-        std::fs::rename(&self.unfinished, &self.path)
+        private_files::rename_folder(&self.unfinished, &self.path)
     }
 
     fn left_over(&self) -> Refused {

@@ -2,17 +2,13 @@
 
 use std::net::SocketAddr;
 
-use serde_json::json;
-
 use super::output::Output;
-use crate::addons::server::identity::{ClusterId, chosen_name};
+use crate::addons::server::identity::chosen_name;
 use crate::addons::server::node::access::{self, Addresses};
-use crate::addons::server::recovery::{Compacted, LeftOut, Survivor};
+use crate::addons::server::recovery::{Compacted, LeftOut, NumberedEntry, Survivor, describe_entry};
 use crate::host::output::{quoted, quoted_path};
 use crate::host::program;
-use crate::kv::{Command, Request};
-use crate::raft::{Content, Entry};
-use crate::types::{LogIndex, NodeSet};
+use crate::types::NodeSet;
 
 const COLUMNS: [&str; 7] = ["Directory", "Node", "Cluster", "ID", "Last entry", "Its term", "Members"];
 
@@ -98,28 +94,9 @@ pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Surv
     }
 }
 
-fn print_entries(entries: &[(LogIndex, Entry)]) {
-    for (index, entry) in entries {
-        let content = match &entry.content {
-            Content::Command { request, .. } => describe_request(request),
-            Content::Members(members) => format!("members {members}"),
-        };
-        println!("  entry {index}, term {}: {content}", entry.term);
-    }
-}
-
-/// Keys and values are whole and in JSON, so that the operator can repeat the write.
-fn describe_request(request: &Request) -> String {
-    if let Some(id) = ClusterId::proposed_by(request) {
-        return format!("cluster ID {id}");
-    }
-    match &request.command {
-        Command::Put { key, value } if request.overwrites() => {
-            format!("put {} {} (overwrite)", json!(key), json!(value))
-        }
-        Command::Put { key, value } => format!("put {} {}", json!(key), json!(value)),
-        Command::Delete { key } => format!("delete {}", json!(key)),
-        Command::Get { .. } | Command::Noop => "no-op".into(),
+fn print_entries(entries: &[NumberedEntry]) {
+    for entry in entries {
+        println!("  {}", describe_entry(entry));
     }
 }
 

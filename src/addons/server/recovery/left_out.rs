@@ -3,8 +3,12 @@
 //! Usually that is the tail of a deposed leader, which no client was told about. After a fork, the same kind of entries
 //! may have been acknowledged. The logs can't tell the two apart, so the operator gets to see all of them.
 
+use serde_json::json;
+
+use crate::addons::server::identity::ClusterId;
 use crate::addons::server::machine::Machine;
-use crate::raft::{Base, Entry, Log};
+use crate::kv::{Command, Request};
+use crate::raft::{Base, Content, Entry, Log};
 use crate::types::LogIndex;
 
 /// Enough of the chosen log to recognize its entries, in a fraction of its memory.
@@ -56,12 +60,14 @@ pub(in crate::addons::server) enum Compacted {
     NotComparable { up_to: LogIndex },
 }
 
+pub(in crate::addons::server) type NumberedEntry = (LogIndex, Entry);
+
 pub(in crate::addons::server) struct LeftOut {
     /// The entries that the chosen log is known to lack.
-    pub entries: Vec<(LogIndex, Entry)>,
+    pub entries: Vec<NumberedEntry>,
     pub compacted: Compacted,
     /// The writes that can't be compared and of which the new store shows no sign. A later write may explain that.
-    pub doubtful_writes: Vec<(LogIndex, Entry)>,
+    pub doubtful_writes: Vec<NumberedEntry>,
 }
 
 impl LeftOut {
@@ -104,4 +110,28 @@ fn compare_compacted(log: &Log, chosen: &Outline) -> Compacted {
 
 fn is_unreflected_write(entry: &Entry, machine: &Machine) -> bool {
     entry.request().is_some_and(|request| request.origin.is_some() && !machine.reflects(request))
+}
+
+/// One line of the report.
+pub(in crate::addons::server) fn describe_entry((index, entry): &NumberedEntry) -> String {
+    let content = match &entry.content {
+        Content::Command { request, .. } => describe_request(request),
+        Content::Members(members) => format!("members {members}"),
+    };
+    format!("entry {index}, term {}: {content}", entry.term)
+}
+
+/// Keys and values are whole and in JSON, so that the operator can repeat the write.
+fn describe_request(request: &Request) -> String {
+    if let Some(id) = ClusterId::proposed_by(request) {
+        return format!("cluster ID {id}");
+    }
+    match &request.command {
+        Command::Put { key, value } if request.overwrites() => {
+            format!("put {} {} (overwrite)", json!(key), json!(value))
+        }
+        Command::Put { key, value } => format!("put {} {}", json!(key), json!(value)),
+        Command::Delete { key } => format!("delete {}", json!(key)),
+        Command::Get { .. } | Command::Noop => "no-op".into(),
+    }
 }

@@ -18,7 +18,7 @@
 mod left_out;
 mod survivor;
 
-pub(super) use left_out::{Compacted, LeftOut};
+pub(super) use left_out::{Compacted, LeftOut, NumberedEntry, describe_entry};
 pub(super) use survivor::{Survivor, choose_source};
 
 use std::io;
