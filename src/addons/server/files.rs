@@ -225,7 +225,7 @@ impl Reader {
 
     /// The error for damage at the current position.
     pub(super) fn damage(&self) -> ReadError {
-        ReadError::lost(&self.path, &format!("is damaged near byte {}", self.position))
+        ReadError::lost(&self.path, &format!("is damaged near byte {} of {}", self.position, self.bytes.len()))
     }
 }
 

@@ -10,6 +10,7 @@ use crate::common::*;
 
 const WRITE_OLD: &str = r#"PUT /v1/keys/x?id=old {"value":"old"} → 200"#;
 const WRITE_NEW: &str = r#"PUT /v1/keys/x?id=new&overwrite=true {"value":"new"} → 200"#;
+const ALTERNATIVE: &str = "To keep the other side";
 const SEPARATED: &str = "`recover` has separated these clusters, so their nodes ignore each other";
 
 /// A cluster whose directories have the names in the manual, and in which every node has stored `WRITE_OLD`.
@@ -94,7 +95,8 @@ fn the_commands_in_the_manual_recover_from_the_directories_that_are_left() {
         let before = files_in(cluster.folder.path());
 
         let report = succeed(&cluster, recover);
-        assert!(report.contains("latest directories of at least half"), "{report}");
+        assert!(report.contains("latest directories of at least half") && !report.contains(ALTERNATIVE), "{report}");
+        assert!(report.contains("don't store a secret"), "{report}");
         assert_eq!(report.contains("fewer than half"), lost.len() == 2, "{report}");
         assert_eq!(report.contains("d3-new has no node's files"), lost.len() == 2, "{report}");
         let mut after = files_in(cluster.folder.path());
@@ -124,7 +126,9 @@ fn the_commands_in_the_manual_start_no_empty_cluster_if_directories_are_missing(
 #[test]
 fn a_backup_becomes_a_staging_copy_that_cannot_reach_the_live_cluster() {
     let mut cluster = cluster_of_the_manual();
-    succeed(&cluster, &commands_in("Back up a cluster")[0]);
+    let back_up = &commands_in("Back up a cluster")[0];
+    succeed(&cluster, back_up);
+    assert!(!run(&cluster, back_up).status.success(), "a second backup would be mixed with the first");
     cluster.nodes.iter_mut().for_each(Node::restart);
     cluster.client(2).expect(WRITE_NEW);
 
@@ -191,16 +195,74 @@ fn a_learner_of_a_cluster_that_has_changed_is_enough_for_nodes_with_any_names() 
 }
 
 #[test]
+fn the_old_directory_of_a_replaced_disk_is_not_counted_as_a_voter() {
+    let mut cluster = cluster_of_the_manual();
+    let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
+    n1.restart();
+    n2.restart();
+    n1.client().expect("DELETE /v1/members/n3 → 200");
+    n3.data.set_file_name("d3-new");
+    n3.arguments.push("--join".into());
+    n3.restart();
+    n1.client().expect("PUT /v1/members/n3 → 200");
+    n1.client().expect(r#"PUT /v1/keys/y?id=y {"value":"replaced"} → 200"#);
+    for node in &cluster.nodes {
+        wait_for("its disk", || has_stored(node, "replaced").then_some(()));
+    }
+    cluster.stop_all();
+
+    let report = succeed(&cluster, "raft-playground recover d2 d3 --out old --peers $peers");
+    assert!(report.contains("d3 ends before n3 last joined") && report.contains("fewer than half"), "{report}");
+    let report = succeed(&cluster, "raft-playground recover d2 d3 d3-new --out new --peers $peers");
+    assert!(report.contains("was given for: n2 n3.") && !report.contains("fewer than half"), "{report}");
+}
+
+#[test]
+fn the_report_of_a_fork_lists_the_other_side_and_says_how_to_keep_it() {
+    let mut cluster = Cluster::start(1, &[]);
+    cluster.client(0).expect(WRITE_OLD);
+    cluster.stop_all();
+    succeed(&cluster, "cp -a n1 copy");
+    cluster.nodes[0].restart();
+    cluster.client(0).expect(WRITE_NEW);
+    cluster.stop_all();
+    // Each start begins a term, so the copy overtakes the original without having its write.
+    cluster.nodes[0].data.set_file_name("copy");
+    for _ in 0..2 {
+        cluster.nodes[0].restart();
+        cluster.client(0).expect("GET /v1/keys/x → 200 old");
+    }
+    cluster.stop_all();
+
+    let report = succeed(&cluster, "raft-playground recover n1 copy --out new --peers $peers");
+    for text in ["the whole log of copy", r#"put "x" "new" (overwrite)"#, ALTERNATIVE] {
+        assert!(report.contains(text), "{report}");
+    }
+}
+
+#[test]
+fn the_report_promises_nothing_about_the_unreadable_part_of_a_log() {
+    let mut cluster = cluster_of_the_manual();
+    // A start rewrites the log, after which a missing end can't pass for a torn write.
+    cluster.nodes[2].restart();
+    cluster.stop_all();
+    succeed(&cluster, "truncate -s -20 d3/wal");
+    let report = succeed(&cluster, "raft-playground recover d1 d3 --salvage --out new --peers $peers");
+    assert!(report.contains("can't be read or listed") && !report.contains("No entry of another log"), "{report}");
+}
+
+#[test]
 fn bad_input_is_named_and_leaves_no_output() {
     let mut cluster = cluster_of_the_manual();
     let mut other = Cluster::start(3, &[]);
     other.client(0).expect(&format!("{WRITE_OLD}\nPOST /v1/snapshot → 200"));
     other.stop_all();
     copy_folder(&other.nodes[0].data, &cluster.folder.path().join("other"));
+    // This also rewrites the log of d2, after which a missing end can't pass for a torn write.
     cluster.nodes[1].restart();
     succeed(
         &cluster,
-        "mkdir empty taken && cp -r d1 cut && truncate -s -1 cut/wal && cp -r other lost && rm lost/snapshot",
+        "mkdir empty taken && cp -r d2 cut && truncate -s -1 cut/wal && cp -r other lost && rm lost/snapshot",
     );
 
     for (arguments, message) in [

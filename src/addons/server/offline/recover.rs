@@ -103,14 +103,21 @@ impl Recover {
 
 fn print_left_out(recovery: &Recovery, source: &Survivor, survivors: &[Survivor]) -> Result<(), Refused> {
     let mut is_all_kept = true;
+    let mut may_have_forked = false;
     for other in survivors.iter().filter(|other| !std::ptr::eq(*other, source)) {
         let left_out = recovery.left_out_from(other)?;
         is_all_kept &= left_out.is_empty();
+        may_have_forked |= left_out.suggests_fork();
         report::print_left_out(&left_out, other, source);
     }
-    if is_all_kept && survivors.len() > 1 {
+    // The unreadable part of a damaged log may have anything.
+    let are_all_intact = survivors.iter().all(|survivor| survivor.damage.is_none());
+    if is_all_kept && are_all_intact && survivors.len() > 1 {
         println!();
         println!("No entry of another log is left out.");
+    }
+    if may_have_forked {
+        report::print_alternative();
     }
     Ok(())
 }

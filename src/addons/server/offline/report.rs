@@ -26,12 +26,12 @@ pub(super) fn print_survivors(survivors: &[Survivor]) {
             or_unknown(survivor.cluster_id),
             survivor.last.index.to_string(),
             survivor.last.term.to_string(),
-            or_unknown(survivor.members),
+            or_unknown(survivor.members()),
         ]);
     }
     print_table(&rows);
 
-    for Survivor { name, stop_reason, warning, damage, has_store, .. } in survivors {
+    for Survivor { name, last, stop_reason, warning, damage, has_store, .. } in survivors {
         if let Some(reason) = stop_reason {
             println!("The node in {name} had stopped itself: {reason}.");
         }
@@ -39,7 +39,10 @@ pub(super) fn print_survivors(survivors: &[Survivor]) {
             println!("Warning: {warning}.");
         }
         match damage {
-            Some(damage) if *has_store => println!("Warning: {damage}, so only the intact part of {name} is used."),
+            Some(damage) if *has_store => {
+                println!("Warning: {damage}, so only the intact part of {name} is used.");
+                println!("Its node may have had entries after {}, which can't be read or listed.", last.index);
+            }
             Some(damage) => println!("Warning: {damage}, so the log of {name} can only be compared with the others."),
             None => {}
         }
@@ -63,6 +66,7 @@ pub(super) fn print_choice(source: &Survivor, keys: usize) {
 
 pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Survivor) {
     let has_store = other.has_store;
+    let is_intact = other.damage.is_none();
     let other = &other.name;
     let source = &source.name;
     let comparison = format!("compare the output of `{} dump` for {other} and {source}", program());
@@ -70,17 +74,23 @@ pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Surv
         Compacted::Kept => {}
         Compacted::Forked { up_to } if !has_store => {
             println!();
-            println!("The lost snapshot of {other} had the entries up to {up_to}, some of which are left out.");
+            println!(
+                "Warning: the lost snapshot of {other} had the entries up to {up_to}, some of which are left out."
+            );
         }
         Compacted::Forked { up_to } => {
             println!();
-            println!("The snapshot in {other} has committed entries that are left out, which points to a fork.");
+            println!(
+                "Warning: the snapshot in {other} has committed entries that are left out, which points to a fork."
+            );
             println!("It replaces the entries up to {up_to}, so they can't be listed: {comparison}.");
         }
         Compacted::NotComparable { up_to } => {
             println!();
             println!("The entries of {other} up to {up_to} can't be compared, because {source} has compacted them.");
-            println!("That is normal if the node was behind. If the cluster may have forked, {comparison}.");
+            if is_intact {
+                println!("That is normal if the node was behind. If the cluster may have forked, {comparison}.");
+            }
         }
     }
     if !left_out.doubtful_writes.is_empty() {
@@ -94,6 +104,13 @@ pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Surv
     }
 }
 
+/// After a fork, the log with the later term can be the one with the older data.
+pub(super) fn print_alternative() {
+    println!();
+    println!("If the cluster has forked, the chosen log may be the wrong side. To keep the other side, don't start");
+    println!("this cluster, and run `recover` again with only the directories of that side.");
+}
+
 fn print_entries(entries: &[NumberedEntry]) {
     for entry in entries {
         println!("  {}", describe_entry(entry));
@@ -103,13 +120,24 @@ fn print_entries(entries: &[NumberedEntry]) {
 pub(super) fn print_condition(source: &Survivor, survivors: &[Survivor]) {
     println!();
     println!("No acknowledged write is missing if these are the latest directories of at least half of the");
-    println!("final voters, and the cluster has not forked. `recover` can't check that, because a backup looks");
-    println!("like a survivor. During a membership change, the voters before it and after it both count as final.");
+    println!("final voters, and the cluster has not forked. `recover` can't check that, because a backup or a");
+    println!("replaced disk looks like a survivor. During a membership change, the voters before it and after it");
+    println!("both count as final.");
 
-    let Some(members) = source.members else { return };
+    let Some(members) = source.members() else { return };
     let voters = members.voters;
-    let intact = survivors.iter().filter(|survivor| survivor.damage.is_none());
-    let found = intact.map(|survivor| survivor.owner.node).collect::<NodeSet>().and(voters);
+    let mut found = NodeSet::EMPTY;
+    for survivor in survivors.iter().filter(|survivor| voters.contains(survivor.owner.node)) {
+        let name = &survivor.name;
+        let node = survivor.owner.node;
+        if survivor.ends_before_joining(source) {
+            println!(
+                "{name} ends before {node} last joined, so it is probably from a replaced disk, and doesn't count."
+            );
+        } else if survivor.damage.is_none() {
+            found.insert(node);
+        }
+    }
     println!("The last voters in {} are {voters}. Of these, an intact directory was given for: {found}.", source.name);
     if 2 * found.len() < voters.len() {
         println!("Warning: that is fewer than half, so acknowledged writes may be missing.");
@@ -138,4 +166,5 @@ pub(super) fn print_start_commands(cluster: &str, output: &Output, peers: &Addre
         println!("Or start all of them on this machine, at the ports that `cluster` chooses:");
         println!("  {program} cluster --nodes {count} --data {}", quoted_path(&output.path));
     }
+    println!("Directories don't store a secret or other options, so add any that the old nodes had.");
 }

@@ -92,6 +92,12 @@ impl LeftOut {
     pub(in crate::addons::server) fn is_empty(&self) -> bool {
         self.entries.is_empty() && self.compacted == Compacted::Kept
     }
+
+    /// Whether the log shows something that the chosen one lacks, rather than merely being too old to compare.
+    pub(in crate::addons::server) fn suggests_fork(&self) -> bool {
+        let has_other_snapshot = matches!(self.compacted, Compacted::Forked { .. });
+        has_other_snapshot || !self.entries.is_empty() || !self.doubtful_writes.is_empty()
+    }
 }
 
 /// A digest covers all earlier entries, so the later of the two snapshots is the only point that needs comparing.

@@ -1,5 +1,6 @@
 //! The summary of a stopped node's directory, and the choice among several of them.
 
+use std::iter::once;
 use std::sync::Arc;
 
 use super::RecoveryError;
@@ -24,8 +25,8 @@ pub(in crate::addons::server) struct Survivor {
     pub base: Base,
     /// The last entry of the log.
     pub last: Base,
-    /// The latest members, committed or not. A node that has joined knows none until its log names some.
-    pub members: Option<Members>,
+    /// The members that the directory knows of, each with the index from which they apply, oldest first.
+    memberships: Vec<(LogIndex, Members)>,
     pub stop_reason: Option<String>,
     /// Set if a torn write was discarded.
     pub warning: Option<String>,
@@ -51,7 +52,7 @@ impl Survivor {
             id_in_log: id_in_snapshot.or_else(|| first_proposed_id(log)),
             base: log.base(),
             last: last_entry(log),
-            members: if has_store { latest_members(&disk, owner.founders) } else { None },
+            memberships: if has_store { memberships(&disk, owner.founders) } else { Vec::new() },
             stop_reason: stop_reason(&*folder),
             folder,
             owner,
@@ -59,6 +60,18 @@ impl Survivor {
             damage,
             has_store,
         })
+    }
+
+    /// The latest members, committed or not. A node that has joined knows none until its log names some.
+    pub(in crate::addons::server) fn members(&self) -> Option<Members> {
+        self.memberships.last().map(|(_, members)| *members)
+    }
+
+    /// Whether this log ends before a point at which, according to `source`, its node was no member. For a voter, that
+    /// points to a disk that has been replaced, since a node has to nearly catch up before it gets a vote.
+    pub(in crate::addons::server) fn ends_before_joining(&self, source: &Survivor) -> bool {
+        let mut later_memberships = source.memberships.iter().filter(|(index, _)| *index > self.last.index);
+        later_memberships.any(|(_, members)| !members.all().contains(self.owner.node))
     }
 
     /// The order of these pairs is Raft's "at least as up-to-date" (paper, §5.4.1).
@@ -128,9 +141,11 @@ fn first_proposed_id(log: &Log) -> Option<ClusterId> {
     log.numbered_entries().find_map(|(_, entry)| ClusterId::proposed_by(entry.request()?))
 }
 
-fn latest_members(disk: &Disk, founders: u8) -> Option<Members> {
-    let in_log = disk.log().numbered_entries().filter_map(|(_, entry)| entry.members()).last();
-    let in_snapshot = disk.snapshot().map(|snapshot| &snapshot.members);
-    let latest = in_log.or(in_snapshot).copied().unwrap_or(Members::first(founders));
-    (!latest.voters.is_empty()).then_some(latest)
+fn memberships(disk: &Disk, founders: u8) -> Vec<(LogIndex, Members)> {
+    let first = match disk.snapshot() {
+        Some(snapshot) => (snapshot.index, snapshot.members),
+        None => (LogIndex::ZERO, Members::first(founders)),
+    };
+    let changes = disk.log().numbered_entries().filter_map(|(index, entry)| Some((index, *entry.members()?)));
+    once(first).chain(changes).filter(|(_, members)| !members.voters.is_empty()).collect()
 }

@@ -137,7 +137,7 @@ fn check_recovery(
         }
     }
 
-    let is_changing_voters = source.members.is_some_and(|members| members.voters != before);
+    let is_changing_voters = source.members().is_some_and(|members| members.voters != before);
     let cases = [
         (is_complete, "recovered with the condition"),
         (!is_complete, "recovered without the condition"),
@@ -258,12 +258,19 @@ fn coexist(world: &mut World, clients: &mut Clients, parked: &mut [Parked], vote
         if world.node(id).is_former {
             parked[id.index()].swap(world, id);
         }
-        let has_key = |folder, key: &str| {
-            let machine = disk_in(folder).and_then(|disk| Machine::after_all_entries(disk).ok());
-            machine.is_some_and(|machine| machine.get(&key.into()).is_ok())
-        };
+    }
+    check_separation(world, parked)
+}
+
+/// Checks that no write has crossed between the running cluster and the `former` one.
+fn check_separation(world: &World, former: &[Parked]) -> Checked {
+    let has_key = |folder, key: &str| {
+        let machine = disk_in(folder).and_then(|disk| Machine::after_all_entries(disk).ok());
+        machine.is_some_and(|machine| machine.get(&key.into()).is_ok())
+    };
+    for id in NodeId::all(NODES) {
         let is_mixed =
-            has_key(&parked[id.index()].folder, RECOVERED_KEY) || has_key(&world.nodes[id.index()].folder, FORMER_KEY);
+            has_key(&former[id.index()].folder, RECOVERED_KEY) || has_key(&world.nodes[id.index()].folder, FORMER_KEY);
         require(!is_mixed, || format!("a directory of {id} has a write of the other cluster"))?;
     }
     Ok(())
