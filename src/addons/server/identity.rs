@@ -57,7 +57,8 @@ impl Identity {
         is_separated.then(|| {
             format!(
                 "{} belongs to the cluster `{}`, and {} to `{}`. `recover` has separated these clusters, so their \
-                 nodes ignore each other: stop the ones that are left over, or check --peers",
+                 nodes ignore each other: stop the ones that are left over, or check --peers. A data directory \
+                 can't change its cluster",
                 other.node,
                 excerpt(&other.cluster),
                 self.node,

@@ -241,14 +241,19 @@ fn the_report_of_a_fork_lists_the_other_side_and_says_how_to_keep_it() {
 }
 
 #[test]
-fn the_report_promises_nothing_about_the_unreadable_part_of_a_log() {
+fn salvaging_reports_what_cannot_be_read() {
     let mut cluster = cluster_of_the_manual();
     // A start rewrites the log, after which a missing end can't pass for a torn write.
     cluster.nodes[2].restart();
     cluster.stop_all();
-    succeed(&cluster, "truncate -s -20 d3/wal");
-    let report = succeed(&cluster, "raft-playground recover d1 d3 --salvage --out new --peers $peers");
-    assert!(report.contains("can't be read or listed") && !report.contains("No entry of another log"), "{report}");
+    succeed(&cluster, "rm d2/wal && truncate -s -20 d3/wal");
+
+    let recover = "raft-playground recover d1 d2 d3 --out new --peers $peers";
+    expect_error(&cluster, recover, "d2/wal is missing. Put the right file back, or pass --salvage");
+    let report = succeed(&cluster, &format!("{recover} --salvage"));
+    for text in ["so d2 is skipped", "which can't be read or listed", "was given for: n1.", "gives 1 key"] {
+        assert!(report.contains(text), "{report}");
+    }
 }
 
 #[test]
@@ -312,6 +317,9 @@ fn no_node_starts_from_the_output_of_a_run_that_was_killed() {
         let start = format!("raft-playground node --id {id} --data new.raft-partial/{id} --peers $peers");
         expect_error(&cluster, &start, "is the unfinished output of `recover`");
     }
+    succeed(&cluster, "mkdir site && touch site/index.html");
+    let start_all = "timeout 20 raft-playground cluster --data new/ --port 0 --site site";
+    expect_error(&cluster, start_all, "has not finished writing new/");
     expect_error(&cluster, recover, "new.raft-partial is the unfinished output of another `recover`");
     succeed(&cluster, &format!("rm -r new.raft-partial && {recover}"));
 }

@@ -71,6 +71,18 @@ fn is_used(path: &Path, id: NodeId) -> bool {
     !folder::is_new(&path.join(id.to_string()))
 }
 
+/// After a `recover` that was killed, the operator expects data in `path`, and not a new cluster.
+fn check_no_unfinished_recovery(path: &Path) -> Result<(), Refused> {
+    match folder::unfinished_name(path) {
+        Some(unfinished) if unfinished.exists() => Err(Refused(format!(
+            "`recover` has not finished writing {}: unless it is still running, delete {} and run it again",
+            path.display(),
+            unfinished.display()
+        ))),
+        _ => Ok(()),
+    }
+}
+
 impl Folders {
     /// Opens or creates the directory for a cluster of `nodes`. If it was used before, the number must fit: with more
     /// nodes, the new ones would found a second cluster, and with fewer, a majority may be missing.
@@ -83,7 +95,10 @@ impl Folders {
                     format!("a cluster has run in {}, but all its nodes' files are missing", path.display());
                 return Err(Refused(advise(observation, REPAIR_LOCAL_CLUSTER)));
             }
-            None => Founding { format: FORMAT, nodes, started: 0, cluster: None },
+            None => {
+                check_no_unfinished_recovery(path)?;
+                Founding { format: FORMAT, nodes, started: 0, cluster: None }
+            }
             Some(NodeId(last)) => {
                 // Earlier releases wrote no file, and somebody may have put the directory of an added node here.
                 let cluster = stored.as_ref().and_then(|stored| stored.cluster.clone());

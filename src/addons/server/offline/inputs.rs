@@ -27,6 +27,14 @@ impl Salvage {
             _ => Ok(()),
         }
     }
+
+    /// Rejects a directory of which nothing can be read, unless the operator has asked to use what is intact.
+    pub(super) fn check_skipping(&self, directory: &str, damage: &ReadError) -> Result<(), Refused> {
+        if self.salvage {
+            return Ok(());
+        }
+        Err(Refused(format!("{damage}. Put the right file back, or pass --salvage to go on without {directory}")))
+    }
 }
 
 /// Returns `path` if it is a node's data directory, followed by the data directories in it, as in a backup or the

@@ -29,7 +29,10 @@ impl Output {
         // Collecting the components drops a trailing slash.
         let absolute: PathBuf = std::path::absolute(path).map_err(|_| invalid())?.components().collect();
         if absolute.symlink_metadata().is_ok() {
-            return Err(Refused(format!("{name} already exists: give --out a name that is not in use")));
+            return Err(Refused(format!(
+                "{name} already exists: give --out a name that is not in use. If a cluster has run in {name}, its \
+                 directories may be the ones to recover from"
+            )));
         }
         if let Some(input) = inputs.iter().find(|input| is_inside(&absolute, input)) {
             let input = input.display();

@@ -9,6 +9,7 @@ use clap::Args;
 use super::inputs::{self, Salvage};
 use super::output::Output;
 use super::report;
+use crate::addons::server::files::ReadError;
 use crate::addons::server::identity::ClusterId;
 use crate::addons::server::node::access::{self, Addresses};
 use crate::addons::server::node::disable_huge_pages;
@@ -93,9 +94,19 @@ impl Recover {
         let folders = directories.iter().map(|path| inputs::open(path)).collect::<Result<Vec<_>, _>>()?;
         let mut survivors = Vec::new();
         for (path, folder) in directories.iter().zip(folders) {
-            let survivor = Survivor::read(path.display().to_string(), Arc::new(folder))?;
-            self.salvage.check(&survivor.name, survivor.damage.as_ref())?;
-            survivors.push(survivor);
+            let name = path.display().to_string();
+            match Survivor::read(name.clone(), Arc::new(folder)) {
+                Ok(survivor) => {
+                    self.salvage.check(&name, survivor.damage.as_ref())?;
+                    survivors.push(survivor);
+                }
+                // A node whose directory is deleted while it runs leaves one like this, with only its `stopped` file.
+                Err(RecoveryError::Read(damage @ ReadError::BadFile { .. })) => {
+                    self.salvage.check_skipping(&name, &damage)?;
+                    println!("Warning: {damage}, so {name} is skipped.");
+                }
+                Err(error) => return Err(error.into()),
+            }
         }
         Ok(survivors)
     }
@@ -110,11 +121,9 @@ fn print_left_out(recovery: &Recovery, source: &Survivor, survivors: &[Survivor]
         may_have_forked |= left_out.suggests_fork();
         report::print_left_out(&left_out, other, source);
     }
-    // The unreadable part of a damaged log may have anything.
-    let are_all_intact = survivors.iter().all(|survivor| survivor.damage.is_none());
-    if is_all_kept && are_all_intact && survivors.len() > 1 {
+    if is_all_kept && survivors.len() > 1 {
         println!();
-        println!("No entry of another log is left out.");
+        println!("The chosen log has every entry that could be read in the other directories.");
     }
     if may_have_forked {
         report::print_alternative();
