@@ -273,7 +273,7 @@ fn bad_input_is_named_and_leaves_no_output() {
     for (arguments, message) in [
         ("d1 other --out new", "d1 and other belong to different clusters"),
         ("d1 d2 --out new", "a node is running in d2: stop it first"),
-        (". --out ../new", "a node is running in ./d2"),
+        (r#". --out "$PWD-new""#, "a node is running in ./d2"),
         ("d1 --out taken", "taken already exists"),
         ("d1 --out d1/sub/new", "is inside the input d1"),
         ("d1 d9 --out new", "d9 does not exist"),
