@@ -172,7 +172,7 @@ test('a stage gets a lower priority only while the tests with real processes may
 async function runNative(t, stage, cargo, listed = '${NATIVE_REST_FILTERS[*]}') {
   const system = new System(t);
   system.write('bin', { cargo: `if [[ $* = *--list ]]; then echo "$LISTED"; else ${cargo}; fi` });
-  const script = `need_tmux() { :; }; need_go() { :; }; use_python_directly() { :; }
+  const script = `need_tmux() { :; }; need_go() { :; }; need_program() { :; }; use_python_directly() { :; }
     export LISTED="${listed}"; TEST_RUN=~; stage_${stage}`;
   return system.run(script, { PATH: `${system.home}/bin:${process.env.PATH}` });
 }
