@@ -26,10 +26,12 @@ test('cargo installs the program', () => {
 });
 
 test('without Node, one sentence names it', async () => {
-  const PATH = join(HOME, 'without-node');
-  mkdirSync(PATH);
+  const programs = join(HOME, 'without-node');
+  mkdirSync(programs);
   for (const name of readdirSync('/usr/bin'))
-    if (!/^(node|npm)/.test(name)) symlinkSync(`/usr/bin/${name}`, join(PATH, name));
+    if (!/^(node|npm)/.test(name)) symlinkSync(`/usr/bin/${name}`, join(programs, name));
+  // Otherwise the message would be about Rust, which rustup doesn't install in /usr/bin.
+  const PATH = `${programs}:${process.env.CARGO_HOME}/bin`;
   await assert.rejects(serve([PROGRAM, 'serve'], { env: { ...env, PATH } }), /Node.js and npm are missing: install/);
 });
 
