@@ -17,6 +17,8 @@ usage: ./build.sh COMMAND
   npm              pack the npm package into target/
   site [dir] [--url https://...]
                    build a static site for hosting, by default in target/site/ (see docs/hosting.md)
+  translate TAG [CATALOG...]
+                   create or update a language's PO files in www/locales/, and report what is missing or stale
   test             test the playground natively and as wasm in Firefox, with JavaScript unit tests and a short browser tour:
                      native-main build-local unit-main tour wasm-firefox
   test all         run the whole suite against the release build. It adds the add-ons' tests, the longest tests, the
@@ -175,6 +177,14 @@ build() {
   done
 }
 
+# Some of the English comes from the simulation, so that is built first.
+translate() {
+  need_wasm_target
+  need_npm serve
+  local_packages
+  node tools/translations/translate.mjs "$@"
+}
+
 site() {
   need_npm test
   node tools/site/site.mjs --check "$@"
@@ -295,6 +305,10 @@ npm)
   npm pack --loglevel=warn --pack-destination target ./target/npm
   ;;
 site) site "$@" ;;
+translate)
+  [ $# -ge 1 ] || unknown "translate takes a language tag, such as fr"
+  translate "$@"
+  ;;
 serve)
   [ $# -le 1 ] || unknown "serve takes one argument, the port"
   [[ ${1:-8080} =~ ^[0-9]{1,5}$ ]] || unknown "invalid port \"$1\""

@@ -30,6 +30,8 @@ import { copySourceFiles } from '../shared/source-files.mjs';
 import { writeScenarioUrls } from './scenario-urls.mjs';
 import { fewerTexts, writePhoneTexts } from './phone-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
+import { compileCatalogs } from '../translations/esbuild-plugin.mjs';
+import { writeTemplates } from '../translations/templates.mjs';
 import { translationImports } from './translation-imports.mjs';
 
 /** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
@@ -257,7 +259,7 @@ const sharedOptions = (outdir, options) => ({
   legalComments: 'none',
   logLevel: 'warning',
   ...options,
-  plugins: [cssText, lowerStyles, translationImports, ...(options.plugins ?? []), separatePackages],
+  plugins: [cssText, lowerStyles, ...(options.plugins ?? []), compileCatalogs(), translationImports, separatePackages],
 });
 
 /**
@@ -533,6 +535,7 @@ export async function bundle(from, to, development) {
   bookIsPrepared.catch(() => {});
 
   await new OutputDirectory(to, findEarlierBuild).update(async (fresh) => {
+    await writeTemplates(await loadSimulation(wasm[wasm.length - 1]));
     await writeLanguageFiles(from);
     await writeScenarioUrls(from);
     const options = development?.options ?? (await bundleRecordings(from, fresh));

@@ -44,7 +44,7 @@ async function heroIn(tag) {
   const words = frontPageTexts(tag);
   const run = () => {};
   const changes = FIRST_BUTTONS.map((name) => {
-    const [label, short] = texts.things[name];
+    const { label, short } = texts.things[name];
     return { name, label, short, run };
   });
   const actions = withKeyChooser(changes, { label: pageTexts(tag).chooseKey, run });

@@ -1,5 +1,5 @@
 // Replaces each `<figure data-diagram="NAME"></figure>` of a lesson with that built-in diagram.
-import { useTranslation } from '../../www/core/texts/languages.js';
+import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { DIAGRAMS, diagramHtml } from '../../www/teaching/diagrams/diagrams.js';
 
 const FIGURE = /<figure data-diagram="(.*?)"><\/figure>/g;

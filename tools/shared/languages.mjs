@@ -1,7 +1,10 @@
 // The languages are the folders of www/core/texts/. Node reads them here, as `#languages` (see package.json). A browser
 // cannot, so for the page that name leads to a list that tools/bundle/language-files.mjs writes.
 import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { isHidden } from './source-files.mjs';
+
+export const LOCALES = join(import.meta.dirname, '../../www/locales');
 
 /**
  * @param {string} texts a folder of www/ with a folder for each language

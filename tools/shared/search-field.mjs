@@ -1,7 +1,7 @@
 // The search field in the header of a static page. www/site/search/ has its script and its styles.
 import { searchTexts } from '../../www/site/search/texts.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
-import { useTranslation } from '../../www/core/texts/languages.js';
+import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { TRANSLATIONS } from './languages.mjs';
 
 /** @typedef {Parameters<typeof import('./site-page.mjs').sitePage>[0]} Page */

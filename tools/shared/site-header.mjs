@@ -2,7 +2,7 @@
 //
 // Its first link skips it, so each page needs a `<main id="content">`.
 import { pageTexts } from '../../www/core/texts/page.js';
-import { useTranslation } from '../../www/core/texts/languages.js';
+import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { COURSE_LANGUAGES, TRANSLATIONS } from './languages.mjs';
 
 /** @typedef {'home' | 'learn' | 'stories' | 'teach' | 'lab' | 'break' | 'docs'} Place */

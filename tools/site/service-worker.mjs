@@ -2,7 +2,7 @@
 import { transform } from 'esbuild';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { useTranslation } from '../../www/core/texts/languages.js';
+import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { pageTexts } from '../../www/core/texts/page.js';
 import { siteTexts } from '../../www/site/pages/texts.js';
 import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';

@@ -8,7 +8,8 @@ import { TRANSLATIONS } from '../../tools/shared/languages.mjs';
 import { Session } from '../core/session/session.js';
 import { FormerSentences, sentenceChecksum } from '../core/texts/former-sentences.js';
 import { formerSentences } from '../core/texts/de/live.js';
-import { loadFormerSentences, loadLanguage, onMissingTranslation } from '../core/texts/languages.js';
+import { onMissingTranslation } from '../core/texts/catalogs.js';
+import { loadFormerSentences, loadLanguage } from '../core/texts/languages.js';
 import { loadLecture } from '../teaching/lecture/load-lecture.js';
 import { wasm } from './packages.js';
 

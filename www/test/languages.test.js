@@ -202,5 +202,6 @@ test('a translation says the same with other names and numbers; other languages 
 
 test('the buttons that change the cluster fit into a wide bar and into that of a phone', async () => {
   const { texts } = await loadLanguage('de');
-  for (const [wide, narrow] of Object.values(texts.things)) assert.ok(wide.length <= 19 && narrow.length <= 9, wide);
+  for (const { label: wide, short: narrow } of Object.values(texts.things))
+    assert.ok(wide.length <= 19 && narrow.length <= 9, wide);
 });

@@ -9,7 +9,7 @@ import { loadStory, otherStories, saveStory } from '../teaching/recorder/storage
 import { MAX_SCENES, newStory } from '../teaching/recorder/story-file.js';
 import { Scenes } from '../views/story/scenes.js';
 import { recorderTexts } from '../teaching/recorder/texts.js';
-import { useTranslation } from '../core/texts/languages.js';
+import { useTranslation } from '../core/texts/catalogs.js';
 import { wasm } from './packages.js';
 
 await useTranslation('de');

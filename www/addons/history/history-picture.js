@@ -1,7 +1,7 @@
 // The chart of a history file as an SVG file that needs no style sheet, with the verdict above and the reasons below.
 
 import { oneLine, showControls } from '../../core/model/control-characters.js';
-import { plainText } from '../../core/texts/languages.js';
+import { plainText } from '../../core/texts/plain-text.js';
 import { describeWindow } from './history-window.js';
 import { copyStyles } from '../../views/stage/export.js';
 import { textWidth } from '../../views/stage/text.js';

@@ -195,7 +195,7 @@ export class PhonePoll {
     const share = (/** @type {number | undefined} */ count) =>
       count === undefined || !result?.answered
         ? nothing
-        : html`<small>${language.texts.sceneOf(count, result.answered)}</small>`;
+        : html`<small>${language.texts.sceneOf({ number: count, total: result.answered })}</small>`;
     const button = (/** @type {{ id: string, is_right: boolean }} */ choice, /** @type {number} */ at) => {
       const tick = quiz.tickOf(choice);
       const label = poll.labels?.[at];

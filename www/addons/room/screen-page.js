@@ -1,7 +1,7 @@
 // What the audience sees around the figure: the way in, and a line that says where the room is.
 
 import { html, nothing } from 'lit-html';
-import { plainText } from '../../core/texts/languages.js';
+import { plainText } from '../../core/texts/plain-text.js';
 import { isUnanswered } from '../../teaching/lecture/poll.js';
 import { partText } from '../../teaching/lecture/presenter.js';
 import { pageTexts } from '../../core/texts/page.js';

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit-html';
 import { formatTime } from '../../views/diagram/describe.js';
-import { plainText } from '../../core/texts/languages.js';
+import { plainText } from '../../core/texts/plain-text.js';
 
 /** @typedef {import('../../core/model/types.js').TestMessage} TestMessage */
 /** @typedef {import('../../core/model/types.js').TestFinding} TestFinding */

@@ -5,7 +5,7 @@ import { live } from 'lit-html/directives/live.js';
 import { Diagram } from '../../views/diagram/diagram.js';
 import { RulesPanel } from '../../views/why/panel.js';
 import { rulesTexts } from '../../views/why/texts.js';
-import { plainText } from '../../core/texts/languages.js';
+import { plainText } from '../../core/texts/plain-text.js';
 import { commandPart, findingPart, messageList } from './finding.js';
 import { TestScenes } from './test-scenes.js';
 

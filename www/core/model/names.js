@@ -3,6 +3,7 @@
 // The simulation keeps its own words, because programs read them. Keys and values are the user's, and never change.
 
 import { commandText } from './commands.js';
+import { nameTexts } from './texts/names.js';
 
 /**
  * `c2` as `client 2`. Other names stay.
@@ -10,6 +11,20 @@ import { commandText } from './commands.js';
  * @param {string} id
  */
 export const clientName = (id) => id.replace(/^c(?=\d+$)/, 'client ');
+
+/**
+ * The name of a client or a server in the reader's language. An ID such as `n1` stays, as does a name that a user's
+ * protocol has made up.
+ *
+ * @param {string} name a client's ID, or a role with or without a number: `c2`, `acceptor 1`
+ * @param {string} tag of a language
+ */
+export function localName(name, tag) {
+  const [, role, number] = /^(\w+) (\d+)$/.exec(clientName(name)) ?? [];
+  /** @type {{ numbered: Record<string, (values: { number: string }) => string>, single: Record<string, string> }} */
+  const { numbered, single } = nameTexts(tag);
+  return numbered[role]?.({ number }) ?? single[name] ?? name;
+}
 
 /**
  * A server's name where there is little room: `acceptor 2` as `A2`, and `coordinator` as `C`. An ID stays.

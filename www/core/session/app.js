@@ -6,6 +6,7 @@
 import { findFreeClient, keepClientsDisconnected } from '../model/clients.js';
 import { errorMessage } from '../model/errors.js';
 import { findLastKey, suggestWrite } from '../model/selectors.js';
+import { ENGLISH } from '../texts/languages.js';
 import { COMMANDS } from './commands.js';
 import { InputQueue } from './input-queue.js';
 import { DONE, fromErrorText, isAccepted, messageOf } from './result.js';
@@ -81,6 +82,8 @@ export class App {
   id = `app${(appCount += 1)}`;
   session;
   player;
+  /** The language of all that this app shows. Whoever creates the app sets it. */
+  language = ENGLISH;
   inputs = new InputQueue(() => this.session.isTravelling);
   /** What the visible view does with a command, in place of the usual. @type {CommandTable | undefined} */
   viewCommands;

@@ -5,14 +5,17 @@
 // `translated`. English is a part of the product's script, whereas a translation loads only for a reader of that
 // language. Since drawing cannot wait, whoever loads a product later also waits for its words, with `withTexts`.
 
-import { commandText } from '../model/commands.js';
 import { chooseLanguage } from './choose-language.js';
-import { glossary, texts } from './en/stage.js';
+import { reportMissingTranslation, useTranslation, withTexts } from './catalogs.js';
+import { glossary } from './en/stage.js';
+import { stageTexts } from './stage.js';
+
+export { translated } from './catalogs.js';
 
 /**
  * @typedef {object} Language
  * @property {string} tag `en`
- * @property {typeof texts} texts
+ * @property {ReturnType<typeof stageTexts>} texts
  * @property {typeof glossary} glossary
  * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[],
  *   ownClaims?: Kinds) => string} translate what a shipped story or the simulation says; other texts stay as they are.
@@ -31,89 +34,10 @@ import { glossary, texts } from './en/stage.js';
  */
 
 /** @type {Language} */
-export const ENGLISH = { tag: 'en', texts, glossary, translate: (sentence) => sentence };
+export const ENGLISH = { tag: 'en', texts: stageTexts('en'), glossary, translate: (sentence) => sentence };
 
-/**
- * A text of the simulation without its backticks: a command as the figure shows it, and the rest in quotation marks.
- *
- * @param {string} text
- */
-export function plainText(text, [open, close] = '“”') {
-  return text.replace(/`([^`]*)`/g, (_, code) => {
-    const command = commandText(code);
-    return command === code ? `${open}${code}${close}` : command;
-  });
-}
-
-/** The tags of the translations that this page shows. Its figures can differ in their language. @type {Set<string>} */
-const tagsInUse = new Set();
-/** One for each product whose script has loaded. @type {((tag: string) => Promise<void>)[]} */
-const loaders = [];
 /** One for each translation that has loaded. @type {Set<FormerSentences>} */
 const formerSentencesInUse = new Set();
-let hasMissingTranslation = false;
-/** @type {Set<() => void>} */
-const missingTranslationListeners = new Set();
-
-/**
- * @param {() => void} listener called if the words of a product fail to load, and at once if that has happened
- * @returns {() => void} removes the listener
- */
-export function onMissingTranslation(listener) {
-  if (hasMissingTranslation) listener();
-  missingTranslationListeners.add(listener);
-  return () => missingTranslationListeners.delete(listener);
-}
-
-function reportMissingTranslation() {
-  hasMissingTranslation = true;
-  for (const listener of missingTranslationListeners) listener();
-}
-
-/**
- * Registers the words of a product.
- *
- * @template Texts
- * @param {Texts} english
- * @param {(tag: string) => Promise<{ texts: Texts }> | undefined} importTranslation in a bundle, undefined if the
- *   product has no such translation
- * @returns {(tag: string) => Texts}
- */
-export function translated(english, importTranslation) {
-  /** @type {Map<string, Texts>} */
-  const translations = new Map();
-  loaders.push(async (tag) => {
-    try {
-      const translation = await importTranslation(tag);
-      if (translation) translations.set(tag, translation.texts);
-    } catch {
-      // The product still works in English.
-      reportMissingTranslation();
-    }
-  });
-  return (tag) => translations.get(tag) ?? english;
-}
-
-/**
- * Waits for the words of all products that have loaded. Write `.then(withTexts)` after an `import()`.
- *
- * @template T
- * @param {T} result
- */
-export async function withTexts(result) {
-  await Promise.all([...tagsInUse].flatMap((tag) => loaders.map((load) => load(tag))));
-  return result;
-}
-
-/**
- * From now on, products load their words in this translation, too.
- *
- * @param {string} tag one of `LANGUAGES`
- */
-export function useTranslation(tag) {
-  tagsInUse.add(tag);
-  return withTexts(undefined);
-}
 
 /**
  * Loads the translations that a story or a lecture needs if it has the wording of an earlier release.
@@ -144,36 +68,8 @@ export function loadFormerSentences(document) {
 export async function loadLanguage(wanted) {
   const tag = chooseLanguage([wanted]);
   if (tag === 'en') return ENGLISH;
-  /**
-   * @type {[{ texts: Partial<typeof texts>, glossary: Record<string, Language['glossary'][number]> }, Translation,
-   *   typeof import('./phrases.js'), void]}
-   */
-  const [own, translation, find] = await Promise.all([
-    import(`./${tag}/stage.js`),
-    import(`./${tag}/live.js`),
-    import('./phrases.js'),
-    useTranslation(tag),
-  ]);
-  const { sentences, formerSentences } = translation;
+  const [{ liveLanguage }] = await Promise.all([import('./live-language.js').then(withTexts), useTranslation(tag)]);
+  const { formerSentences } = await import('./de/live.js');
   if (formerSentences) formerSentencesInUse.add(formerSentences);
-  const fromStory = (/** @type {string} */ text) => sentences[text] ?? formerSentences?.get(text);
-  const kinds = { ...translation.kinds, ...translation.narration, ...translation.messages, ...translation.actions };
-  // The names of processes are English: `acceptor 2`.
-  const translateNames = (/** @type {string | undefined} */ text) =>
-    text?.replace(/\b(?:client|acceptor|leader|replica)(?= \d)/gi, (word) => translation.phrases[word.toLowerCase()]);
-  const fromKind = (/** @type {import('./phrases.js').Source | undefined} */ source) => {
-    const text = source && find.translateKind(source, kinds, translation.phrases['# and #'].replaceAll('#', ''));
-    return text && translateNames(plainText(text, own.texts.quotes));
-  };
-  return {
-    tag,
-    texts: { ...texts, ...own.texts },
-    glossary: Object.values(own.glossary),
-    translate: (text, source, ownClaims) =>
-      Array.isArray(source)
-        ? (translateNames(
-            find.translateClaims(source, { ...translation, claims: { ...translation.claims, ...ownClaims } }),
-          ) ?? find.translatePhrases(text, translation.phrases))
-        : (fromKind(source) ?? fromStory(text) ?? find.translatePhrases(text, translation.phrases)),
-  };
+  return liveLanguage(tag);
 }

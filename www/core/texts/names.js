@@ -1,7 +1,7 @@
 // The names of the page, which core/model/names.js has, in the reader's language.
 
 import { reword } from '../model/names.js';
-import { plainText } from './languages.js';
+import { plainText } from './plain-text.js';
 
 /**
  * A sentence of the simulation with the names of the page. What stands in backticks can be the user's words, and keeps

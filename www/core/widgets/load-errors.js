@@ -4,7 +4,7 @@
 // which the next action clears.
 
 import { html, nothing, render } from 'lit-html';
-import { onMissingTranslation } from '../texts/languages.js';
+import { onMissingTranslation } from '../texts/catalogs.js';
 import { pageTexts } from '../texts/page.js';
 
 /** @typedef {'menus' | 'styles' | 'table' | 'translation'} Part */

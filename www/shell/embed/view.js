@@ -7,8 +7,10 @@ import { importRecording, isRecorded, loadRecording } from '../../views/story/re
 import elementStyles from './styles/element.css?text';
 import { texts } from './texts/en/element.js';
 import { recordedLanguages } from '../../pkg/recorded-languages.js';
-import { ENGLISH, loadLanguage, onMissingTranslation, useTranslation, withTexts } from '../../core/texts/languages.js';
+import { onMissingTranslation, useTranslation, withTexts } from '../../core/texts/catalogs.js';
+import { ENGLISH, loadLanguage } from '../../core/texts/languages.js';
 import { Content } from './content.js';
+import { stageTexts } from '../../core/texts/stage.js';
 import { languageTag } from './host-language.js';
 import { HostTheme } from './host-theme.js';
 import { findIgnoredAttributes } from './ignored-attributes.js';
@@ -548,5 +550,5 @@ export class ElementView {
  */
 async function loadRecordedLanguage(tag, story) {
   const [{ load }] = await Promise.all([recordedLanguages[tag](), useTranslation(tag)]);
-  return load(await importRecording(story), ENGLISH);
+  return load(await importRecording(story), { ...ENGLISH, texts: stageTexts(tag) });
 }

@@ -16,7 +16,7 @@
 import { recordings } from '../../pkg/recordings/front-page.js';
 import { paintHints } from '../../views/stage/paint-hints.js';
 import { RecordedScenes } from '../../views/story/recorded-scenes.js';
-import { withTexts } from '../../core/texts/languages.js';
+import { withTexts } from '../../core/texts/catalogs.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { loadLateStyles } from '../../core/widgets/styles.js';
 import { FIRST_ACTIONS, unpackRun } from './first-actions.js';

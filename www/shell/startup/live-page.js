@@ -67,6 +67,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
   const player = new SessionPlayer(session, !prefersStillness());
   player.clock.speed = options.speed;
   const app = new App(session, player);
+  app.language = stage.language;
   // Only scripts use the old names, and the browser's console tells their authors of a failed request.
   const oldNames = import('../../core/session/compat.js')
     .catch(() => undefined)

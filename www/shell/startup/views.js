@@ -3,7 +3,8 @@
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { NEWER, isNewer } from '../../core/model/formats.js';
-import { ENGLISH, withTexts } from '../../core/texts/languages.js';
+import { withTexts } from '../../core/texts/catalogs.js';
+import { ENGLISH } from '../../core/texts/languages.js';
 import { frontPageRun } from '../front-page/run.js';
 import { findHeader, showTitle } from './header.js';
 import { introduceScenarios } from './introduction.js';

@@ -2,7 +2,7 @@
 //
 // It knows only frames. A live run or a file can produce them.
 
-import { withTexts } from '../../core/texts/languages.js';
+import { withTexts } from '../../core/texts/catalogs.js';
 import { watchInView } from '../../core/widgets/in-view.js';
 import { animate } from './animation.js';
 import { describesPicture } from './position.js';

@@ -62,6 +62,7 @@ export function storyButtons(bar) {
   const showsSceneNumber = !player.playback.keepsRunning && !task?.hasBegun;
   const total = showsSceneNumber ? knownTotal(player.scenes) : undefined;
   const { label, count } = shownPosition(player.scenes.names, player.scenes.number, total);
+  const position = count ? texts.sceneOf({ number: label, total: count }) : texts.scene({ number: label });
   const tryIt = controls === 'full' ? [{ name: 'try', label: texts.tryIt, hint: texts.tryHint, run: goLive }] : [];
   const openMenu = customParts.openMenu ?? host.openMenu;
   const tools = customParts.tools ?? host.tools;
@@ -69,7 +70,7 @@ export function storyButtons(bar) {
   const content = {
     track: customParts.track?.() ?? (total ? sceneTrack(player, total) : undefined),
     actions: host.isInteractive ? actionButtons(bar) : tryIt,
-    time: timeButtons(player, showsSceneNumber ? texts.sceneOf(label, count) : ''),
+    time: timeButtons(player, showsSceneNumber ? position : ''),
     // A story that still counts its scenes is unchanged, and needs the place for that count.
     undo: total ? undefined : undoButton(bar),
     tools: tools?.() ?? [],

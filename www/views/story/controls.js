@@ -1,7 +1,8 @@
 // What stands above and below the figure: the caption, whose terms explain themselves, and plain buttons.
 
 import { html, nothing } from 'lit-html';
-import { ENGLISH, plainText } from '../../core/texts/languages.js';
+import { ENGLISH } from '../../core/texts/languages.js';
+import { plainText } from '../../core/texts/plain-text.js';
 
 /** @typedef {import('../../core/texts/languages.js').Language} Language */
 

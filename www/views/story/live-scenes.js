@@ -23,12 +23,12 @@ export class LiveScenes extends Scenes {
   /**
    * Why the consequences of an action have stopped, unless the caption says so.
    *
-   * @param {typeof import('../../core/texts/en/stage.js').texts.time} texts
+   * @param {import('../../core/texts/languages.js').Language['texts']['time']} texts
    */
   describeHalt({ held, busy, slow }) {
     const { ending = '', bound = 0 } = this.current ?? {};
     /** @type {Record<string, string>} */
-    const reasons = { held, busy: busy(bound), slow: slow(bound) };
+    const reasons = { held, busy: busy({ scenes: bound }), slow: slow({ seconds: bound }) };
     return reasons[ending];
   }
 

@@ -29,7 +29,7 @@ export function suggestChanges({ nodes, cuts }, { texts: { things } }, { allows 
    * @param {Change} [change]
    */
   const offer = (name, verb, change) => {
-    const [label, short] = things[name];
+    const { label, short } = things[name];
     if (allows(verb)) suggestions.push({ name, label, short, change });
   };
 

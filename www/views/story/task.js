@@ -69,6 +69,7 @@ export class Task {
    * @param {string} verb of the steps that it counts
    */
   #limitLabel(verb) {
+    /** @type {Record<string, string>} */
     const labels = this.#language.texts.task.steps;
     // `tell` stands for all admin commands, but the stage offers only those that the script uses.
     const countsSnapshots = verb === 'tell' && this.#usesOnlyCompactCommand();
@@ -93,7 +94,7 @@ export class Task {
     const counts = goal.limits
       .filter(({ most, used }) => most > 0 || used > 0)
       .map(({ step, most, used }) => {
-        const count = texts.used(this.#limitLabel(step), used, most);
+        const count = texts.used({ step: this.#limitLabel(step), used, max: most });
         return html`<small class=${used > most ? 'exceeded' : ''}>${count}</small>`;
       });
 

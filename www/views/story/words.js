@@ -5,7 +5,8 @@ import { eventSentence } from '../../core/model/captions.js';
 import { clientName } from '../../core/model/names.js';
 import { wordViolationText } from '../../core/texts/bare-claim.js';
 import { narration as english } from '../../core/texts/en/narration.js';
-import { ENGLISH, plainText } from '../../core/texts/languages.js';
+import { ENGLISH } from '../../core/texts/languages.js';
+import { plainText } from '../../core/texts/plain-text.js';
 import { pageNames } from '../../core/texts/names.js';
 import { translateKind } from '../../core/texts/by-kind.js';
 

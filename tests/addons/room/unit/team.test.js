@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { roundTemplate } from '../../../../www/addons/room/round.js';
 import { teamTemplate } from '../../../../www/addons/room/team.js';
 import { readReport } from '../../../../www/views/why/report.js';
-import { useTranslation } from '../../../../www/core/texts/languages.js';
+import { useTranslation } from '../../../../www/core/texts/catalogs.js';
 import { Playground } from '../../../../www/test/packages.js';
 
 await useTranslation('de');

@@ -1,0 +1,93 @@
+// Brings the entries of a PO file up to date with today's English, as gettext's msgmerge does.
+import { identityOf } from './translations.mjs';
+
+/** @import { Entry, Message } from './po-files.mjs' */
+
+/** The share of their words that two sentences must have in common to count as the same one, reworded. */
+const MIN_SIMILARITY = 0.5;
+
+/** @param {string} text */
+const wordsOf = (text) => new Set(text.toLowerCase().match(/\w+/g));
+
+/**
+ * @param {string} one
+ * @param {string} other
+ */
+function similarity(one, other) {
+  const words = wordsOf(one);
+  const otherWords = wordsOf(other);
+  return words.intersection(otherWords).size / words.union(otherWords).size;
+}
+
+/**
+ * The entry that translated this message before its English or its key changed.
+ *
+ * @param {Message} message
+ * @param {Entry[]} outdated
+ */
+function findPredecessor({ key, english }, outdated) {
+  if (key !== undefined) {
+    return outdated.find((entry) => entry.key === key) ?? outdated.find((entry) => entry.english === english);
+  }
+  const candidates = outdated.map((entry) => ({ entry, score: similarity(entry.english, english) }));
+  const [best] = candidates.sort((one, other) => other.score - one.score);
+  return best?.score >= MIN_SIMILARITY ? best.entry : undefined;
+}
+
+/**
+ * The flags that make Weblate check a translation as the build does.
+ *
+ * @param {Message} message
+ */
+function formatFlags({ key, english, values }) {
+  if (values) return ['icu-message-format', 'icu-flags:-extra:-missing'];
+  return key !== undefined && english.includes('{') ? ['icu-message-format'] : [];
+}
+
+/**
+ * @param {Message} message
+ * @param {Entry | undefined} earlier
+ * @returns {Entry}
+ */
+function updateEntry(message, earlier) {
+  const { key, english, sources, values = [] } = message;
+  const placeholders = values.length > 0 && `Placeholders: ${values.join(', ')}`;
+  const note = [message.note, placeholders].filter(Boolean).join('\n');
+  const entry = {
+    key,
+    english,
+    note,
+    sources,
+    comment: earlier?.comment,
+    translation: '',
+    flags: formatFlags(message),
+  };
+  if (!earlier?.translation) return entry;
+
+  entry.translation = earlier.translation;
+  const wasStale = earlier.flags.includes('fuzzy');
+  if (!wasStale && identityOf(earlier) === identityOf(message)) return entry;
+
+  const formerEnglish = (wasStale && earlier.formerEnglish) || earlier.english;
+  return {
+    ...entry,
+    flags: ['fuzzy', ...entry.flags],
+    formerEnglish: formerEnglish === english ? undefined : formerEnglish,
+  };
+}
+
+/**
+ * @param {Message[]} messages
+ * @param {Entry[]} entries
+ * @returns {{ updated: Entry[], outdated: Entry[] }} `outdated` are the translations whose English is gone
+ */
+export function mergeEntries(messages, entries) {
+  const current = new Set(messages.map(identityOf));
+  const outdated = entries.filter((entry) => entry.translation !== '' && !current.has(identityOf(entry)));
+  const byIdentity = new Map(entries.map((entry) => [identityOf(entry), entry]));
+
+  const updated = messages.map((message) =>
+    updateEntry(message, byIdentity.get(identityOf(message)) ?? findPredecessor(message, outdated)),
+  );
+  return { updated, outdated };
+}

@@ -1,0 +1,130 @@
+// Reads and writes the gettext files www/locales/TAG/CATALOG.po.
+import { po } from 'gettext-parser';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { LOCALES } from '../shared/languages.mjs';
+
+/**
+ * A text in today's English.
+ *
+ * @typedef {object} Message
+ * @property {string} english
+ * @property {string} [key] Only a sentence that users can store has none. It is plain text, found by its English.
+ * @property {string[]} [path] the parts of the key, if the catalog nests them
+ * @property {string[]} [values] the placeholders that a translation may use, if the English is no ICU message
+ * @property {string} [note] for translators
+ * @property {string[]} [sources] the files that it comes from
+ */
+
+/**
+ * What a PO file says about one text.
+ *
+ * @typedef {Pick<Message, 'english' | 'key' | 'note' | 'sources'> & EntryState} Entry
+ * @typedef {object} EntryState
+ * @property {string} translation empty if there is none
+ * @property {string[]} flags `fuzzy` means that the translation needs a review
+ * @property {string} [formerEnglish] for which the translation was written
+ * @property {string} [comment] of a translator
+ */
+
+/**
+ * @param {string} tag
+ * @param {string} catalog
+ */
+const poPath = (tag, catalog) => join(LOCALES, tag, `${catalog}.po`);
+
+/**
+ * The path for error messages and reports.
+ *
+ * @param {string} tag
+ * @param {string} catalog
+ */
+export const poName = (tag, catalog) => relative('.', poPath(tag, catalog));
+
+/**
+ * @param {string} tag
+ * @param {string} catalog
+ */
+function parseFile(tag, catalog) {
+  const path = poPath(tag, catalog);
+  if (!existsSync(path)) return undefined;
+  try {
+    const bytes = readFileSync(path);
+    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    return po.parse(text, { validation: true });
+  } catch (error) {
+    const isBadEncoding = /** @type {NodeJS.ErrnoException} */ (error).code === 'ERR_ENCODING_INVALID_ENCODED_DATA';
+    const problem = isBadEncoding ? 'it is not UTF-8. Save it as UTF-8.' : /** @type {Error} */ (error).message;
+    throw new Error(`cannot read ${poName(tag, catalog)}: ${problem}`, { cause: error });
+  }
+}
+
+/** Windows programs can save text as UTF-16, with a byte order mark. @param {Buffer} bytes */
+function encodingOf([first, second]) {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+}
+
+/** @param {string | undefined} previous the lines that start with `#|` */
+function formerEnglishIn(previous) {
+  if (!previous) return undefined;
+  const [context] = Object.values(po.parse(`${previous}\nmsgstr ""`).translations);
+  return Object.keys(context)[0];
+}
+
+/**
+ * @param {string} tag
+ * @param {string} catalog
+ * @returns {Entry[]} none if the file doesn't exist
+ */
+export function readEntries(tag, catalog) {
+  const contexts = Object.values(parseFile(tag, catalog)?.translations ?? {});
+  const records = contexts.flatMap((context) => Object.values(context)).filter(({ msgid }) => msgid !== '');
+  return records.map(({ msgctxt, msgid, msgstr, comments = {} }) => ({
+    key: msgctxt,
+    english: msgid,
+    translation: msgstr[0] ?? '',
+    flags: comments.flag?.split(/[,\n]\s*/) ?? [],
+    formerEnglish: formerEnglishIn(comments.previous),
+    comment: comments.translator,
+    note: comments.extracted,
+    sources: comments.reference?.split(/\s+/),
+  }));
+}
+
+/** @param {Entry} entry */
+function recordOf({ key, english, translation, flags, formerEnglish, comment, note, sources }) {
+  const comments = {
+    translator: comment,
+    extracted: note,
+    reference: sources?.join(' '),
+    flag: flags.join(', '),
+    previous: formerEnglish && `msgid ${JSON.stringify(formerEnglish)}`,
+  };
+  return { msgctxt: key, msgid: english, msgstr: [translation], comments };
+}
+
+/**
+ * Replaces the entries, and keeps the headers that a translator's editor has added.
+ *
+ * @param {string} tag
+ * @param {string} catalog
+ * @param {Entry[]} entries
+ */
+export function writeEntries(tag, catalog, entries) {
+  const headers = {
+    'Project-Id-Version': 'Raft Playground',
+    'MIME-Version': '1.0',
+    'Content-Transfer-Encoding': '8bit',
+    ...parseFile(tag, catalog)?.headers,
+    Language: tag.replaceAll('-', '_'),
+    'Content-Type': 'text/plain; charset=utf-8',
+  };
+  // The library writes whatever it finds in this order, and takes the context from each record.
+  const records = Object.fromEntries(entries.map((entry, at) => [`entry ${at}`, recordOf(entry)]));
+  const bytes = po.compile({ charset: 'utf-8', headers, translations: { all: records } }, { foldLength: 0 });
+
+  const path = poPath(tag, catalog);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, bytes);
+}
