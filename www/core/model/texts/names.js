@@ -1,4 +1,4 @@
-// The names of clients and servers, by their role.
+// The names of clients and servers, by their role, and the punctuation between texts.
 
 import { defineMessages } from '#messages';
 
@@ -13,5 +13,11 @@ export const nameTexts = defineMessages('names', {
   single: {
     coordinator: 'coordinator',
     server: 'server',
+  },
+  join: {
+    /** Two sentences, each with its final punctuation. */
+    sentences: '{first} {second}',
+    /** Two facts in a description such as "n1, leader, term 2". */
+    items: '{first}, {second}',
   },
 });
