@@ -1,0 +1,65 @@
+// The words of the protocols that a picture shows. www/core/model/protocol-words.js looks them up.
+import { findInRust, plainMessages } from '../rust-words.mjs';
+
+/** @import { Message } from '../po-files.mjs' */
+/** @import { ProtocolCard } from '../../../www/core/model/types.js' */
+
+const TIMER_FILES = ['src/raft/timer.rs', 'src/protocols/multi_paxos/mod.rs', 'src/simple_protocol/context.rs'];
+
+/**
+ * @param {any} wasm
+ * @param {string} protocol
+ * @returns {string[]}
+ */
+function commitWordsOf(wasm, protocol) {
+  const run = new wasm.Playground({ protocol });
+  const words = Object.values(run.view().commit_words ?? {});
+  run.free();
+  return words;
+}
+
+/** The labels of messages and the failures in answers. */
+function labelMessages() {
+  const labels = [
+    ...findInRust(['src/raft/show/message_view.rs'], /=> "([^"]+)"\.to_string\(\)/g),
+    ...findInRust(['src/protocols/multi_paxos/message.rs'], /"([^"]+)"\.into\(\)/g),
+    ...findInRust(['src/sim/payload.rs'], /Sign::Minus, "([^"]+)"/g),
+  ];
+  /** @type {(key: string, file: string, pattern: RegExp, value: string) => Message} */
+  const withValue = (key, file, pattern, value) => {
+    const [english] = findInRust([file], pattern);
+    return { key, english: english.replace(/\{\w*\}/, `{${value}}`), values: [value], sources: [file] };
+  };
+  const contentFile = 'src/protocol/view/content.rs';
+  return [
+    ...plainMessages('label', labels, 'Written on a message in flight, so keep it short.'),
+    withValue('label.ask', 'src/sim/payload.rs', /Redirect\(Some.*format!\("([^"]+)"/g, 'leader'),
+    withValue('content.key_exists', 'src/kv.rs', /KeyExists\(key\) => write!\(f, "([^"]+)"/g, 'key'),
+    withValue('content.key_not_found', 'src/kv.rs', /KeyNotFound\(key\) => write!\(f, "([^"]+)"/g, 'key'),
+    withValue('content.entries', contentFile, /fn entries_label[^"]*"([^"]+)"/g, 'count'),
+    withValue('content.snapshot', contentFile, /fn snapshot_label[^"]*"([^"]+)"/g, 'index'),
+  ];
+}
+
+/**
+ * @param {any} wasm
+ * @returns {Message[]}
+ */
+export function extract(wasm) {
+  /** @type {ProtocolCard[]} */
+  const protocols = wasm.protocols();
+  const roles = protocols.flatMap((card) => card.roles.map(({ name }) => name));
+  const epochs = protocols.map(({ epoch }) => epoch);
+  const commitWords = [
+    ...protocols.flatMap(({ protocol }) => commitWordsOf(wasm, protocol)),
+    ...findInRust(['src/protocol/view/vocabulary.rs'], /uncommitted: "([^"]+)"/g),
+  ];
+  const timers = findInRust(TIMER_FILES, /Timer::\w+ => "([^"]+)"/g);
+  return [
+    ...plainMessages('role', roles, 'The role of a server.'),
+    ...plainMessages('epoch', epochs, 'It stands before a number, as in "term 3".'),
+    ...plainMessages('commit', commitWords, 'The state of an entry, or the label of a row with room for 13 letters.'),
+    ...plainMessages('timer', timers, 'The name of a timer, without the word "timer".'),
+    ...labelMessages(),
+  ];
+}
