@@ -38,8 +38,7 @@ export const formerSentences = new FormerSentences([${checksums}], () => import(
  */
 const recordedModule = (tag) => `import { recordedLanguage } from '../shell/embed/recorded-language.js';
 import { labels } from '../core/texts/${tag}/labels.js';
-import { glossary } from '../core/texts/${tag}/stage.js';
-export const load = recordedLanguage({ tag: '${tag}', glossary, labels });
+export const load = recordedLanguage({ tag: '${tag}', labels });
 `;
 
 const recordedLoaders = `/** @type {Record<string, () => Promise<{ load: import('../shell/embed/recorded-language.js').LoadLanguage }>>} */

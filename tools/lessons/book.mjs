@@ -6,7 +6,9 @@ import { Marked } from 'marked';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
+import { glossaryTexts } from '../../www/core/texts/glossary.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
+import { termTexts } from '../../www/teaching/course/texts/terms.js';
 import { addExperiments, prepareExperiments } from './experiments.mjs';
 import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
@@ -18,7 +20,7 @@ import { figuresOf, readLessons, readStory } from './lesson-files.mjs';
 import { addFolds } from './lesson-folds.mjs';
 import { measureLesson } from './lesson-length.mjs';
 import { addQuestions, plainQuestions } from './lesson-questions.mjs';
-import { anchorOf, locateTerms, sectionsOfLesson, termFinder } from './lesson-sections.mjs';
+import { anchorOf, locateTerms, sectionsOfLesson, splitProse } from './lesson-sections.mjs';
 import { addPaper } from './paper.mjs';
 import { withSearch } from '../shared/search-field.mjs';
 import { sitePage } from '../shared/site-page.mjs';
@@ -57,8 +59,7 @@ const markdown = new Marked({
  * @property {string} folder of its pages
  * @property {typeof import('../../www/teaching/course/texts/en/book.js').texts} texts
  * @property {import('../../www/core/texts/languages.js').Language['texts']} stage the texts of the figures
- * @property {import('../../www/core/texts/languages.js').Language['glossary']} terms
- * @property {string[]} englishTerms their English names
+ * @property {import('../../www/core/texts/find-terms.js').Glossary} glossary with its terms by their English names
  * @property {(sentence: string) => string} translate the sentences of the stories
  */
 
@@ -71,10 +72,13 @@ const markdown = new Marked({
 async function loadEdition(tag) {
   const isEnglish = tag === 'en';
   const { texts } = await import(`../../www/teaching/course/texts/${tag}/book.js`);
-  const { terms } = await import(`../../www/teaching/course/texts/${tag}/terms.js`);
   const folder = isEnglish ? 'learn' : `learn/${tag}`;
-  const englishTerms = isEnglish ? [] : Object.keys(terms);
-  return { tag, folder, texts, terms: Object.values(terms), englishTerms };
+  const [own, ofStage] = [termTexts(tag), glossaryTexts(tag)];
+  const glossary = {
+    terms: { ...own.terms, ...ofStage.terms },
+    exceptions: `${own.exceptions}, ${ofStage.exceptions}`,
+  };
+  return { tag, folder, texts, glossary };
 }
 
 export const editions = await Promise.all(COURSE_LANGUAGES.map(loadEdition));
@@ -88,18 +92,16 @@ export const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
  * @param {Edition} edition
  * @param {string} html
  */
-export function linkTerms({ terms }, html) {
-  const unused = new Set(terms);
-  const isTerm = termFinder(terms);
-  return html.replace(TEXTS, (all, tag, _, text) => {
+export function linkTerms({ glossary }, html) {
+  const unused = new Set(Object.values(glossary.terms));
+  return html.replace(TEXTS, (all, tag, _, prose) => {
     if (tag) return all;
-    // The end of a line can be in the middle of a term.
-    return text.replace(/(?<=\p{L})\s+(?=\p{L})/gu, ' ').replace(isTerm, (/** @type {string} */ word) => {
-      const term = terms.find(([pattern]) => pattern.test(word));
-      if (!term || !unused.delete(term)) return word;
-      const [, meaning, name] = term;
-      return `<a class="term" href="glossary.html#${idOf(name)}" data-meaning="${escapeXml(meaning)}">${word}</a>`;
+    const parts = splitProse(prose, glossary).map(({ text, term }) => {
+      if (!term || !unused.delete(term)) return text;
+      const { name, meaning } = term;
+      return `<a class="term" href="glossary.html#${idOf(name)}" data-meaning="${escapeXml(meaning)}">${text}</a>`;
     });
+    return parts.join('');
   });
 }
 
@@ -330,9 +332,10 @@ ${(await Promise.all(parts)).join('\n')}
  * @param {Lesson[]} lessons
  */
 function glossaryPage(edition, lessons) {
-  const { tag, texts, terms, englishTerms } = edition;
-  const items = [...locateTerms(terms, lessons.flatMap(sectionsOfLesson))]
-    .map(([[, meaning, name], { section }], at) => ({ meaning, name, section, english: englishTerms[at] ?? name }))
+  const { tag, texts, glossary } = edition;
+  const places = locateTerms(glossary, lessons.flatMap(sectionsOfLesson));
+  const items = Object.entries(glossary.terms)
+    .map(([english, term]) => ({ ...term, english, section: places.get(term)?.section }))
     .sort((a, b) => a.name.localeCompare(b.name, tag))
     .map(({ meaning, name, section, english }) => {
       const original = english.toLowerCase() === name.toLowerCase() ? '' : ` <small lang="en">${english}</small>`;

@@ -1,10 +1,11 @@
 // The sections of a lesson as plain text, and which of them explains a term. The search and the glossary link to them.
 import { Marked } from 'marked';
+import { splitAtTerms } from '../../www/core/texts/find-terms.js';
 import { linesOf, plainText } from '../manual/manual-text.mjs';
 import { figuresOf } from './lesson-files.mjs';
 
 /** @typedef {import('./lesson-files.mjs').Lesson} Lesson */
-/** @typedef {import('../../www/core/texts/languages.js').Language['glossary'][number]} Term */
+/** @import { Glossary, Term } from '../../www/core/texts/find-terms.js' */
 /**
  * Questions and their choices are in no section.
  *
@@ -78,30 +79,27 @@ export function sectionsOfLesson(lesson) {
 }
 
 /**
- * Finds the whole words in a text that match a pattern of these terms.
+ * In a lesson, a word with a hyphen or a digit is no use of the term that it contains.
  *
- * @param {Term[]} terms
+ * @param {string} text
+ * @param {Glossary} glossary
  */
-export function termFinder(terms) {
-  const patterns = terms.map(([pattern]) => `(?:${pattern.source})`).join('|');
-  return new RegExp(`(?<![\\p{L}\\d-])(?:${patterns})(?![\\p{L}\\d-])`, 'giu');
+export function splitProse(text, glossary) {
+  // The end of a line can be in the middle of a term.
+  return splitAtTerms(text.replace(/(?<=\p{L})\s+(?=\p{L})/gu, ' '), glossary, '-0123456789');
 }
 
 /**
  * How the course spells each term, and which section explains it: the first that introduces it, or else the first that
  * uses it.
  *
- * @param {Term[]} terms
+ * @param {Glossary} glossary
  * @param {Section[]} sections
  * @returns {Map<Term, { spellings: string[], section?: Section }>}
  */
-export function locateTerms(terms, sections) {
-  const finder = termFinder(terms);
+export function locateTerms(glossary, sections) {
   const usesIn = (/** @type {string[]} */ lines) =>
-    (lines.join('\n').match(finder) ?? []).map((word) => ({
-      word,
-      term: terms.find(([pattern]) => pattern.test(word)),
-    }));
+    lines.flatMap((line) => splitProse(line, glossary)).filter(({ term }) => term);
   const places = sections.map((section) => ({
     section,
     uses: usesIn([...section.lines, ...section.spoilers]),
@@ -109,10 +107,10 @@ export function locateTerms(terms, sections) {
   }));
   const locate = (/** @type {Term} */ term) => {
     const isTerm = (/** @type {{ term?: Term }} */ use) => use.term === term;
-    const words = places.flatMap(({ uses }) => uses.filter(isTerm).map(({ word }) => word));
+    const words = places.flatMap(({ uses }) => uses.filter(isTerm).map(({ text }) => text));
     const place =
       places.find(({ introduced }) => introduced.some(isTerm)) ?? places.find(({ uses }) => uses.some(isTerm));
     return { spellings: [...new Set(words)], section: place?.section };
   };
-  return new Map(terms.map((term) => [term, locate(term)]));
+  return new Map(Object.values(glossary.terms).map((term) => [term, locate(term)]));
 }

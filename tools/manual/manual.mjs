@@ -21,7 +21,7 @@ import { listSourceFiles } from '../shared/source-files.mjs';
 /** The source of the first page. */
 const README = 'README.md';
 /** Sources of the course. A link to one opens the file on GitHub, and the course's page in the built manual. */
-const GLOSSARY = 'www/teaching/course/texts/en/terms.js';
+const GLOSSARY = 'www/teaching/course/texts/terms.js';
 const LESSON = /^www\/teaching\/course\/lessons\/\d+-([\w-]+)\.md$/;
 
 /**

@@ -20,8 +20,7 @@ const TASK_WEIGHT = 0.6;
  *
  * @param {string} english the name of a term
  */
-const translationsOf = (english) =>
-  editions.flatMap(({ terms, englishTerms }) => terms[englishTerms.indexOf(english)]?.[2] ?? []);
+const translationsOf = (english) => editions.flatMap(({ glossary }) => glossary.terms[english].name);
 
 /**
  * @param {Pick<Edition, 'tag' | 'folder' | 'texts'>} edition
@@ -61,10 +60,12 @@ function sectionEntry({ tag, folder, texts }, { lesson, href, heading, lines, sp
  * @returns {Entry[]}
  */
 export function courseEntries(edition, lessons) {
-  const { tag, folder, texts, terms, englishTerms } = edition;
+  const { tag, folder, texts } = edition;
   const sections = lessons.flatMap(sectionsOfLesson);
-  const glossary = [...locateTerms(terms, sections)].map(([[, meaning, name], { spellings, section }], at) => {
-    const english = englishTerms[at] ?? name;
+  const places = [...locateTerms(edition.glossary, sections)];
+  const englishNames = Object.keys(edition.glossary.terms);
+  const glossary = places.map(([{ meaning, name }, { spellings, section }], at) => {
+    const english = englishNames[at];
     const synonyms = [tag, 'en'].flatMap((language) => searchTexts(language).synonyms[english] ?? []);
     const names = [...new Set([name, english, ...translationsOf(english), ...spellings, ...synonyms])];
     /** @type {Entry} */

@@ -209,10 +209,11 @@ test('the minutes of a lesson follow from what it contains', async () => {
 });
 
 test('each term has its own name, and a meaning that the figures find, too', () => {
-  for (const { terms } of editions) {
-    assert.equal(new Set(terms.map(([, , name]) => name)).size, terms.length);
-    for (const [, meaning, name] of terms) {
-      assert.equal(meaningOf(name, { ...ENGLISH, glossary: terms }), meaning);
+  for (const { glossary } of editions) {
+    const terms = Object.values(glossary.terms);
+    assert.equal(new Set(terms.map(({ name }) => name)).size, terms.length);
+    for (const { meaning, name } of terms) {
+      assert.equal(meaningOf(name, { ...ENGLISH, glossary }), meaning);
     }
   }
 });

@@ -162,8 +162,9 @@ test('German pages find the German course and stories, also by English terms, an
 });
 
 test('each name in the glossary finds its own entry first', () => {
-  for (const { tag, terms } of editions) {
-    for (const [, meaning, name] of terms) assert.equal(searches[tag](name)[0].text, meaning, `${tag}: ${name}`);
+  for (const { tag, glossary } of editions) {
+    for (const { meaning, name } of Object.values(glossary.terms))
+      assert.equal(searches[tag](name)[0].text, meaning, `${tag}: ${name}`);
   }
 });
 
@@ -212,7 +213,7 @@ test('each result has its target', () => {
 });
 
 test('each synonym belongs to a term, and each topic to a lesson', async () => {
-  const terms = editions[0].terms.map(([, , name]) => name);
+  const terms = Object.keys(editions[0].glossary.terms);
   const lessons = (await readLessons()).map(({ name }) => name);
   for (const { synonyms, topics } of LANGUAGES.map(searchTexts)) {
     for (const name of Object.keys(synonyms)) assert.ok(terms.includes(name), name);

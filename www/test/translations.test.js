@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { editions } from '../../tools/lessons/book.mjs';
 import { figuresOf, readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
-import { terms } from '../teaching/course/texts/en/terms.js';
 
 /**
  * What must be equal in all languages.
@@ -31,10 +30,5 @@ for (const { tag } of editions.filter((edition) => edition.tag !== 'en')) {
       names,
     );
     for (const [at, name] of names.entries()) assert.deepEqual(shapeOf(lessons[at]), shapeOf(originals[at]), name);
-  });
-
-  test(`${tag}: all terms`, async () => {
-    const translated = await import(`../teaching/course/texts/${tag}/terms.js`);
-    assert.deepEqual(new Set(Object.keys(translated.terms)), new Set(terms.map(([, , name]) => name)));
   });
 }

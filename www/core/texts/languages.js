@@ -7,7 +7,7 @@
 
 import { chooseLanguage } from './choose-language.js';
 import { reportMissingTranslation, useTranslation, withTexts } from './catalogs.js';
-import { glossary } from './en/stage.js';
+import { glossaryTexts } from './glossary.js';
 import { stageTexts } from './stage.js';
 
 export { translated } from './catalogs.js';
@@ -16,7 +16,7 @@ export { translated } from './catalogs.js';
  * @typedef {object} Language
  * @property {string} tag `en`
  * @property {ReturnType<typeof stageTexts>} texts
- * @property {typeof glossary} glossary
+ * @property {import('./find-terms.js').Glossary} glossary
  * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[],
  *   ownClaims?: Kinds) => string} translate what a shipped story or the simulation says; other texts stay as they are.
  *   `source` is the event or the refusal that the text tells, or the claims that it consists of. `ownClaims` has the
@@ -34,7 +34,12 @@ export { translated } from './catalogs.js';
  */
 
 /** @type {Language} */
-export const ENGLISH = { tag: 'en', texts: stageTexts('en'), glossary, translate: (sentence) => sentence };
+export const ENGLISH = {
+  tag: 'en',
+  texts: stageTexts('en'),
+  glossary: glossaryTexts('en'),
+  translate: (sentence) => sentence,
+};
 
 /** One for each translation that has loaded. @type {Set<FormerSentences>} */
 const formerSentencesInUse = new Set();

@@ -1,7 +1,7 @@
 // Translates what a live cluster says. Only the readers of a translation load this.
 
-import { glossary } from './de/stage.js';
 import { sentences, formerSentences, phrases } from './de/live.js';
+import { glossaryTexts } from './glossary.js';
 import { translatePhrases } from './phrases.js';
 import { stageTexts } from './stage.js';
 import { translateClaims } from './translate-claims.js';
@@ -17,7 +17,7 @@ export function liveLanguage(tag) {
   return {
     tag,
     texts: stageTexts(tag),
-    glossary: Object.values(glossary),
+    glossary: glossaryTexts(tag),
     translate(text, source, ownClaims) {
       if (!source) return translateStored(text);
       const byKind = Array.isArray(source) ? translateClaims(source, tag, ownClaims) : translateEvent(source, tag);

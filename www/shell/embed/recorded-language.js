@@ -17,19 +17,18 @@ import { translatePhrases } from '../../core/texts/phrases.js';
 /**
  * @param {object} translation
  * @param {string} translation.tag
- * @param {Record<string, Language['glossary'][number]>} translation.glossary
  * @param {Record<string, string>} translation.labels
  * @returns {LoadLanguage}
  */
 export const recordedLanguage =
-  ({ tag, glossary, labels }) =>
+  ({ tag, labels }) =>
   async (recording, english) => {
     const { default: own } = await recording.translations[tag]();
     const sentences = new Map(textsOf(recording.default).map(([text], at) => [text, own[at]]));
     return {
       tag,
       texts: english.texts,
-      glossary: Object.values(glossary),
+      glossary: english.glossary,
       translate: (text) => sentences.get(text) ?? translatePhrases(text, labels),
     };
   };

@@ -10,6 +10,7 @@ import { recordedLanguages } from '../../pkg/recorded-languages.js';
 import { onMissingTranslation, useTranslation, withTexts } from '../../core/texts/catalogs.js';
 import { ENGLISH, loadLanguage } from '../../core/texts/languages.js';
 import { Content } from './content.js';
+import { glossaryTexts } from '../../core/texts/glossary.js';
 import { stageTexts } from '../../core/texts/stage.js';
 import { languageTag } from './host-language.js';
 import { HostTheme } from './host-theme.js';
@@ -550,5 +551,5 @@ export class ElementView {
  */
 async function loadRecordedLanguage(tag, story) {
   const [{ load }] = await Promise.all([recordedLanguages[tag](), useTranslation(tag)]);
-  return load(await importRecording(story), { ...ENGLISH, texts: stageTexts(tag) });
+  return load(await importRecording(story), { ...ENGLISH, texts: stageTexts(tag), glossary: glossaryTexts(tag) });
 }

@@ -1,6 +1,7 @@
 // What stands above and below the figure: the caption, whose terms explain themselves, and plain buttons.
 
 import { html, nothing } from 'lit-html';
+import { splitAtTerms } from '../../core/texts/find-terms.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { plainText } from '../../core/texts/plain-text.js';
 
@@ -79,25 +80,26 @@ const countRows = (line) => (typeof line === 'string' ? Math.ceil(line.length / 
  * @param {Language} [language]
  */
 export function withGlossaryButtons(sentence, explainedWord, onTap, { glossary } = ENGLISH) {
-  const usedEntries = new Set();
-  // Each word keeps the punctuation after it, so that no line begins with a full stop.
-  const parts = sentence.split(/(\p{L}+\p{P}*)/u);
-  return parts.map((part) => {
-    const [word = ''] = /^\p{L}+/u.exec(part) ?? [];
-    const matchesWholeWord = (/** @type {RegExp} */ { source, flags }) =>
-      new RegExp(`^(?:${source})$`, flags).test(word);
-    const entry = glossary.find(([pattern]) => matchesWholeWord(pattern));
-    if (!entry || usedEntries.has(entry)) return part;
-    usedEntries.add(entry);
-    const term = html`<button
+  const usedTerms = new Set();
+  const parts = splitAtTerms(sentence, glossary);
+  let punctuation = '';
+  return parts.map(({ text, term }, at) => {
+    if (!term || usedTerms.has(term)) {
+      const rest = text.slice(punctuation.length);
+      punctuation = '';
+      return rest;
+    }
+    usedTerms.add(term);
+    // A button keeps the punctuation after it, so that no line begins with a full stop.
+    punctuation = /^\p{P}+/u.exec(parts[at + 1].text)?.[0] ?? '';
+    const button = html`<button
       type="button"
       class="term"
-      aria-expanded=${word === explainedWord}
-      .textContent=${word}
-      @click=${() => onTap(word)}
+      aria-expanded=${text === explainedWord}
+      .textContent=${text}
+      @click=${() => onTap(text)}
     ></button>`;
-    const punctuation = part.slice(word.length);
-    return html`<span class="unbroken">${term}${punctuation}</span>`;
+    return html`<span class="unbroken">${button}${punctuation}</span>`;
   });
 }
 
@@ -108,7 +110,7 @@ export function withGlossaryButtons(sentence, explainedWord, onTap, { glossary }
  * @param {Language} [language]
  */
 export const meaningOf = (word, { glossary } = ENGLISH) =>
-  glossary.find(([pattern]) => word !== '' && pattern.test(word))?.[1];
+  splitAtTerms(word, glossary).find(({ term }) => term)?.term?.meaning;
 
 /** No caption gets smaller letters, in pixels. */
 const MIN_FONT_SIZE = 11;
