@@ -44,6 +44,7 @@ mod reason;
 mod remark;
 mod sentence;
 mod sizes;
+mod storable;
 pub mod view;
 
 pub(crate) use added_rule::{ADDED_RULES, AddedRule, FIXED_RULES, added_rule_option};
@@ -64,6 +65,7 @@ pub(crate) use remark::{Reaction, Remark, already_counted, known_entries, known_
 pub(crate) use sentence::{NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence};
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};
+pub(crate) use storable::storable;
 #[doc(hidden)]
 pub use {
     full_build::FullBuild,

@@ -1,7 +1,9 @@
 //! Answers to "Why?" that hold for any [`Node`]. They state facts: only the protocol knows its rules.
 
 use super::{Member, Node};
-use crate::protocol::{Claims, ClusterState, Explanation, Point, Protocol, Reason, Statement, Topic, claim, listed};
+use crate::protocol::{
+    Claims, ClusterState, Explanation, Point, Protocol, Reason, Statement, Topic, claim, listed, storable,
+};
 use crate::types::{ClientId, NodeId, NodeSet};
 
 pub(super) fn claims<N: Node>(state: &ClusterState<'_, Member<N>>, topic: Topic<'_>) -> Claims {
@@ -57,25 +59,27 @@ pub(super) fn uncommitted<N: Node>(
     asked: Option<NodeId>,
 ) -> Explanation {
     let running = || state.nodes.iter().filter_map(Option::as_ref);
-    let role = N::ROLES[0];
+    let role_word = N::ROLES[0];
     let leaders = running().filter(|member| member.is_leader());
     let Some(leader) = leaders.max_by_key(|member| (Some(member.id) == asked, member.epoch())) else {
         return match running().any(|member| member.committed() >= slot) {
             true => Explanation::default(),
-            false => Explanation::because("", format!("No running server counts entry {slot} as committed.")),
+            false => Explanation::because("", storable!("No running server counts entry {slot} as committed.")),
         };
     };
     let id = leader.id;
     let Some(entry) = leader.entry(slot) else {
-        return Explanation::because("", format!("The {role} {id} does not have entry {slot}."));
+        return Explanation::because("", storable!("The {role_word} {id} does not have entry {slot}."));
     };
     let own = asked.and_then(|asked| state.nodes.get(asked.index())?.as_ref()?.entry(slot));
     let command = &entry.request.command;
     let state_of_entry = match (own.is_some_and(|own| own.request != entry.request), leader.committed() >= slot) {
-        (true, true) => format!("The {role} {id} has committed another entry {slot}, `{command}`."),
-        (true, false) => format!("The {role} {id} has another entry {slot}, `{command}`, and has not committed it."),
-        (false, true) => format!("The {role} {id} has committed entry {slot}."),
-        (false, false) => format!("The {role} {id} has not committed entry {slot}."),
+        (true, true) => storable!("The {role_word} {id} has committed another entry {slot}, `{command}`."),
+        (true, false) => {
+            storable!("The {role_word} {id} has another entry {slot}, `{command}`, and has not committed it.")
+        }
+        (false, true) => storable!("The {role_word} {id} has committed entry {slot}."),
+        (false, false) => storable!("The {role_word} {id} has not committed entry {slot}."),
     };
     if leader.committed() >= slot {
         let waiting_for = asked.into_iter().collect();
@@ -84,11 +88,13 @@ pub(super) fn uncommitted<N: Node>(
     let holders: NodeSet =
         running().filter(|member| member.entry(slot) == Some(entry)).map(|member| member.id).collect();
     let count = Member::<N>::node_count(state.config);
-    let copies = format!("It is in the log of {}: {} of {count} servers.", listed(holders.iter()), holders.len());
-    let reasons = [state_of_entry, copies];
+    let names = listed(holders.iter());
+    let copies = holders.len();
+    let tally = storable!("It is in the log of {names}: {copies} of {count} servers.");
+    let reasons = [state_of_entry, tally];
     // Only the protocol can read its disk.
     let down = NodeId::all(count).filter(|id| state.nodes[id.index()].is_none());
-    let unknown = down.map(|id| format!("{id}'s log is not counted while {id} is down."));
+    let unknown = down.map(|id| storable!("{id}'s log is not counted while {id} is down."));
     Explanation {
         reasons: reasons.into_iter().chain(unknown).map(|text| Reason::new("", text)).collect(),
         waiting: Some(id),
@@ -101,8 +107,8 @@ pub(super) fn uncommitted<N: Node>(
 }
 
 pub(super) fn no_leader<N: Node>(state: &ClusterState<'_, Member<N>>) -> Explanation {
-    let role = N::ROLES[0];
-    let mut explanation = Explanation::because("", format!("No running server is the {role}."));
+    let role_word = N::ROLES[0];
+    let mut explanation = Explanation::because("", storable!("No running server is the {role_word}."));
     for member in state.nodes.iter().filter_map(Option::as_ref) {
         explanation.electable.insert(member.id);
         let Some(leader) = member.node.leader() else { continue };
@@ -110,7 +116,12 @@ pub(super) fn no_leader<N: Node>(state: &ClusterState<'_, Member<N>>) -> Explana
         if is_down {
             explanation.waiting_for.insert(leader);
         }
-        let text = format!("{} still follows {leader}{}.", member.id, if is_down { ", which is down" } else { "" });
+        let id = member.id;
+        let text = if is_down {
+            storable!("{id} still follows {leader}, which is down.")
+        } else {
+            storable!("{id} still follows {leader}.")
+        };
         explanation.reasons.push(Reason::new("", text));
     }
     explanation

@@ -3,33 +3,54 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sentenceChecksum } from '../../www/core/texts/former-sentences.js';
 import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
-import { readFormerSentences, readStoryTexts } from './story-texts.mjs';
+import { readArchive } from '../translations/archive.mjs';
+import { compileMessages } from '../translations/compile.mjs';
+import { readTemplate } from '../translations/templates.mjs';
+
+/** @typedef {(name: string, text: string) => Promise<void>} Write */
 
 /**
- * The sentences of all stories in one module, because a live stage can open any story.
- *
- * @param {Record<string, string>[]} stories
- */
-export const sentencesModule = (stories) =>
-  `/** @type {Record<string, string>} */\nexport const sentences = ${JSON.stringify(Object.assign({}, ...stories))};\n`;
-
-/**
- * See www/core/texts/former-sentences.js.
+ * Writes the part of an archive that each reader of its language loads, and the sentences, which load on demand. See
+ * www/core/texts/former-sentences.js.
  *
  * @param {string} tag
- * @param {Record<string, string>} former
- * @param {Record<string, string>[]} stories
+ * @param {Write} write
+ * @returns {Promise<boolean>} whether the language has an archive
  */
-function formerChecksumsModule(tag, former, stories) {
-  // One story may have dropped a sentence that another still has. That one is no sign of an earlier release.
-  const isCurrent = (/** @type {string} */ english) => stories.some((story) => Object.hasOwn(story, english));
-  const checksums = Object.keys(former)
-    .filter((english) => !isCurrent(english))
-    .map(sentenceChecksum);
-  return `import { FormerSentences } from '../core/texts/former-sentences.js';
-export const formerSentences = new FormerSentences([${checksums}], () => import('./former-${tag}.js'));
-`;
+async function writeArchive(tag, write) {
+  const archive = readArchive(tag);
+  if (archive.length === 0) return false;
+
+  const templates = archive.filter(({ message }) => !message.isPlain);
+  const sentences = archive
+    .filter(({ message }) => message.isPlain)
+    .map(({ message, text }) => [message.english, text]);
+  // A sentence that a story has again is no sign of an earlier release.
+  const current = new Set(readTemplate('stories').map(({ english }) => english));
+  const checksums = sentences
+    .filter(([english]) => !current.has(english))
+    .map(([english]) => sentenceChecksum(english));
+
+  await write(`former.${tag}.js`, `export const sentences = ${JSON.stringify(Object.fromEntries(sentences))};\n`);
+  await write(
+    `archive.${tag}.js`,
+    `// @ts-nocheck
+import { FormerSentences } from '../core/texts/former-sentences.js';
+export const formerSentences = new FormerSentences([${checksums}], () => import('./former.${tag}.js'));
+export const templates = ${compileMessages(templates, tag)};
+`,
+  );
+  return true;
 }
+
+/** @param {string[]} tags of the languages that have an archive */
+const archivesModule = (tags) => `/**
+ * @type {Record<string, undefined | (() => Promise<{
+ *   formerSentences: import('../core/texts/former-sentences.js').FormerSentences,
+ *   templates: import('../core/texts/compiled-messages.js').CompiledMessages }>)>}
+ */
+export const archives = { ${tags.map((tag) => `'${tag}': () => import('./archive.${tag}.js')`).join(', ')} };
+`;
 
 /**
  * See www/shell/embed/recorded-language.js.
@@ -37,7 +58,7 @@ export const formerSentences = new FormerSentences([${checksums}], () => import(
  * @param {string} tag
  */
 const recordedModule = (tag) => `import { recordedLanguage } from '../shell/embed/recorded-language.js';
-import { labels } from '../core/texts/${tag}/labels.js';
+import { labels } from '../core/texts/de/labels.js';
 export const load = recordedLanguage({ tag: '${tag}', labels });
 `;
 
@@ -61,16 +82,14 @@ const heroStyles = (
 /** @param {string} from the page's sources */
 export async function writeLanguageFiles(from) {
   await mkdir(join(from, 'pkg'), { recursive: true });
-  const write = (/** @type {string} */ name, /** @type {string} */ text) => writeFile(join(from, 'pkg', name), text);
+  /** @type {Write} */
+  const write = (name, text) => writeFile(join(from, 'pkg', name), text);
   await write('languages.js', `export const LANGUAGES = ${JSON.stringify(LANGUAGES)};\n`);
   await write('hero-languages.css', LANGUAGES.map(heroStyles).join(''));
   await write('recorded-languages.js', recordedLoaders);
-  for (const tag of TRANSLATIONS) {
-    const stories = Object.values(await readStoryTexts(from, tag));
-    const former = await readFormerSentences(from, tag);
-    await write(`sentences-${tag}.js`, sentencesModule(stories));
-    await write(`former-${tag}.js`, sentencesModule([former]));
-    await write(`former-checksums-${tag}.js`, formerChecksumsModule(tag, former, stories));
-    await write(`recorded-${tag}.js`, recordedModule(tag));
-  }
+  for (const tag of TRANSLATIONS) await write(`recorded-${tag}.js`, recordedModule(tag));
+
+  const archived = [];
+  for (const tag of TRANSLATIONS) if (await writeArchive(tag, write)) archived.push(tag);
+  await write('archives.js', archivesModule(archived));
 }

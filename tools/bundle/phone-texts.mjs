@@ -1,11 +1,11 @@
 // The translations of a phone in a room. A whole class loads them at once, so a phone gets only what it will show.
 import { mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { LECTURES } from '../../www/core/model/lectures.js';
 import { readBuiltInLecture } from '../shared/built-in-lectures.mjs';
 import { TRANSLATIONS } from '../shared/languages.mjs';
-import { sentencesModule } from './language-files.mjs';
-import { readStoryTexts } from './story-texts.mjs';
+import { readTemplate } from '../translations/templates.mjs';
+import { readTranslations } from '../translations/translations.mjs';
 
 /**
  * Writes a file for each story and each lecture, which www/addons/room/phone-language.js fetches. Speaker notes are
@@ -15,14 +15,20 @@ import { readStoryTexts } from './story-texts.mjs';
  * @param {string} to the folder of the room's pages
  */
 export async function writePhoneTexts(from, to) {
+  const lectures = await Promise.all(Object.keys(LECTURES).map((name) => readBuiltInLecture(from, name)));
+  const notes = new Set(lectures.flatMap((lecture) => lecture.notes));
+  const shown = readTemplate('stories').filter(({ english }) => !notes.has(english));
+
   for (const tag of TRANSLATIONS) {
+    /** @type {Map<string, Record<string, string>>} */
+    const files = new Map();
+    for (const { message, text } of readTranslations(tag, 'stories', shown)) {
+      for (const path of message.sources ?? []) files.getOrInsert(basename(path, '.toml'), {})[message.english] = text;
+    }
+
     const folder = join(to, `stories-${tag}`);
     await mkdir(folder, { recursive: true });
-    for (const [name, texts] of Object.entries(await readStoryTexts(from, tag))) {
-      const notes = Object.hasOwn(LECTURES, name) ? (await readBuiltInLecture(from, name)).notes : [];
-      const shown = Object.entries(texts).filter(([english]) => !notes.includes(english));
-      await writeFile(join(folder, `${name}.json`), JSON.stringify(Object.fromEntries(shown)));
-    }
+    for (const [name, texts] of files) await writeFile(join(folder, `${name}.json`), JSON.stringify(texts));
   }
 }
 
@@ -35,7 +41,9 @@ export async function writePhoneTexts(from, to) {
 export const fewerTexts = {
   name: 'fewer-texts',
   setup(context) {
-    context.onLoad({ filter: /[/\\]pkg[/\\]sentences-[\w-]+\.js$/ }, () => ({ contents: sentencesModule([]) }));
+    context.onLoad({ filter: /[/\\]core[/\\]texts[/\\]stories\.js$/ }, () => ({
+      contents: 'export const storyTexts = () => Object.create(null);',
+    }));
     context.onLoad({ filter: /[/\\]core[/\\]texts[/\\][\w-]+[/\\]experiments\.js$/ }, () => ({
       contents: 'export const experimentClaims = {}; export const faults = {};',
     }));

@@ -50,7 +50,7 @@ function placeholdersOf(text) {
  * @throws {Error} if it is no valid ICU message, or its placeholders are wrong
  */
 export function checkTranslation({ message, text }, tag) {
-  if (message.key === undefined) return;
+  if (message.isPlain) return;
   const own = placeholdersOf(text);
   // This finds plural forms that the language doesn't have, and a missing `other`.
   compilerFor(tag).compile(text);
@@ -75,7 +75,7 @@ export function checkTranslation({ message, text }, tag) {
  * @param {string} tag
  */
 function codeOf({ message, text }, tag) {
-  if (message.key === undefined) return JSON.stringify(text);
+  if (message.isPlain) return JSON.stringify(text);
   const format = compilerFor(tag).compile(text);
   const isFunction = message.values !== undefined || message.english.includes('{');
   return isFunction ? String(format) : JSON.stringify(format({}));
@@ -100,7 +100,7 @@ export function compileMessages(wordings, tag) {
   /** @type {Tree} */
   const root = new Map();
   for (const wording of wordings) {
-    const { key, english, path = [key ?? english] } = wording.message;
+    const { english, key = english, path = [key] } = wording.message;
     let group = root;
     for (const name of path.slice(0, -1)) group = /** @type {Tree} */ (group.getOrInsert(name, new Map()));
     try {

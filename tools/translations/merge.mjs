@@ -1,4 +1,5 @@
 // Brings the entries of a PO file up to date with today's English, as gettext's msgmerge does.
+import { ICU_FLAG } from './po-files.mjs';
 import { identityOf } from './translations.mjs';
 
 /** @import { Entry, Message } from './po-files.mjs' */
@@ -39,9 +40,11 @@ function findPredecessor({ key, english }, outdated) {
  *
  * @param {Message} message
  */
-function formatFlags({ key, english, values }) {
-  if (values) return ['icu-message-format', 'icu-flags:-extra:-missing'];
-  return key !== undefined && english.includes('{') ? ['icu-message-format'] : [];
+function formatFlags({ key, english, values, isPlain }) {
+  if (isPlain) return [];
+  if (values) return [ICU_FLAG, 'icu-flags:-extra:-missing'];
+  // The archive needs the flag to tell generated sentences from those of stories.
+  return english.includes('{') || key === undefined ? [ICU_FLAG] : [];
 }
 
 /**

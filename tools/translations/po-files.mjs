@@ -9,7 +9,8 @@ import { LOCALES } from '../shared/languages.mjs';
  *
  * @typedef {object} Message
  * @property {string} english
- * @property {string} [key] Only a sentence that users can store has none. It is plain text, found by its English.
+ * @property {string} [key] Only a sentence that users can store has none. It is found by its English.
+ * @property {boolean} [isPlain] whether braces are just text, in English and in its translations
  * @property {string[]} [path] the parts of the key, if the catalog nests them
  * @property {string[]} [values] the placeholders that a translation may use, if the English is no ICU message
  * @property {string} [note] for translators
@@ -26,6 +27,8 @@ import { LOCALES } from '../shared/languages.mjs';
  * @property {string} [formerEnglish] for which the translation was written
  * @property {string} [comment] of a translator
  */
+
+export const ICU_FLAG = 'icu-message-format';
 
 /**
  * @param {string} tag

@@ -2,6 +2,7 @@
 //
 //   node tools/translations/translate.mjs TAG [CATALOG...]
 import { loadSimulation } from '../shared/simulation.mjs';
+import { updateArchive } from './archive.mjs';
 import { findCatalogModules, readMessages } from './catalog-modules.mjs';
 import { mergeEntries } from './merge.mjs';
 import { poName, readEntries, writeEntries } from './po-files.mjs';
@@ -31,8 +32,9 @@ const modules = findCatalogModules();
 const catalogs = chosen.length > 0 ? chosen : [...modules.keys(), ...EXTRACTED_CATALOGS].sort();
 await writeTemplates(
   await loadSimulation('www/pkg/fast/fast_bg.wasm'),
-  catalogs.filter((name) => !modules.has(name)),
+  EXTRACTED_CATALOGS.filter((name) => [...catalogs, 'stories', 'generated'].includes(name)),
 );
+updateArchive(tag);
 for (const catalog of catalogs) {
   const path = modules.get(catalog);
   updateCatalog(tag, catalog, path ? await readMessages(catalog, path) : readTemplate(catalog));

@@ -31,7 +31,8 @@ export function readTranslations(tag, catalog, messages) {
       checkTranslation({ message, text }, tag);
       wordings.push({ message, text });
     } catch (error) {
-      problems.push(`${poName(tag, catalog)}, msgctxt "${message.key}": ${/** @type {Error} */ (error).message}`);
+      const entry = message.key === undefined ? `msgid "${message.english}"` : `msgctxt "${message.key}"`;
+      problems.push(`${poName(tag, catalog)}, ${entry}: ${/** @type {Error} */ (error).message}`);
     }
   }
   if (problems.length > 0) throw new Error(problems.join('\n'));

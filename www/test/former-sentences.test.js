@@ -1,46 +1,24 @@
 // A stored copy of a story keeps its English wording, so whatever was translated once must stay translated.
 
 import assert from 'node:assert/strict';
-import { appendFileSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { readFormerSentences, readStoryTexts } from '../../tools/bundle/story-texts.mjs';
-import { TRANSLATIONS } from '../../tools/shared/languages.mjs';
 import { Session } from '../core/session/session.js';
 import { FormerSentences, sentenceChecksum } from '../core/texts/former-sentences.js';
-import { formerSentences } from '../core/texts/de/live.js';
 import { onMissingTranslation } from '../core/texts/catalogs.js';
 import { loadFormerSentences, loadLanguage } from '../core/texts/languages.js';
+import { storyTexts } from '../core/texts/stories.js';
+import { formerSentences } from '../pkg/archive.de.js';
 import { loadLecture } from '../teaching/lecture/load-lecture.js';
 import { wasm } from './packages.js';
 
-/** Has a line `[tag, story, sentence]` for everything that was ever translated. Lines are only added. */
+/** Has a line `[tag, story, sentence]` for everything that was translated before the archive was a PO file. */
 const GOLDEN = 'tests/golden/translated-sentences.jsonl';
 const lines = readFileSync(GOLDEN, 'utf8').trim().split('\n');
 const translatedIn = (tag) => lines.map((line) => JSON.parse(line)).filter(([own]) => own === tag);
 
 const FORMER_CAPTION = 'n1 votes for itself, and n2 for n1: two of five.';
 const FORMER_STORY = `script = '''\nsay "${FORMER_CAPTION}"\ntimeout n1\n'''`;
-
-test('every translated sentence is recorded, so that its loss would be noticed', async () => {
-  const current = [];
-  for (const tag of TRANSLATIONS) {
-    for (const [story, texts] of Object.entries(await readStoryTexts('www', tag)))
-      current.push(...Object.keys(texts).map((english) => JSON.stringify([tag, story, english])));
-  }
-  const added = current.filter((line) => !lines.includes(line));
-  if (process.env.ACCEPT_GOLDEN) appendFileSync(GOLDEN, added.map((line) => `${line}\n`).join(''));
-  else assert.deepEqual(added, [], 'record them: ACCEPT_GOLDEN=1 node --test www/test/former-sentences.test.js');
-});
-
-test('a sentence that a story no longer has keeps its translation', async () => {
-  for (const tag of TRANSLATIONS) {
-    const stories = await readStoryTexts('www', tag);
-    const former = await readFormerSentences('www', tag);
-    const lost = translatedIn(tag).filter(([, story, english]) => !stories[story]?.[english] && !former[english]);
-    const advice = `move the old translations of these to www/core/texts/${tag}/former-sentences.json`;
-    assert.deepEqual(lost, [], `${advice}:\n${lost.join('\n')}`);
-  }
-});
 
 test('a sentence is recognized however deeply it is quoted', () => {
   for (const sentence of ['It is plain.', 'It says "no" to a rival.', 'It has\ntwo paragraphs.']) {
@@ -80,7 +58,6 @@ test('a story with a former caption is in German as soon as it is open, like eve
   session.close();
   assert.equal(translate(FORMER_CAPTION), 'n1 stimmt für sich selbst, n2 für n1: zwei von fünf.');
 
-  const { sentences } = await import('../pkg/sentences-de.js');
-  const untranslated = translatedIn('de').filter(([, , text]) => !sentences[text] && translate(text) === text);
+  const untranslated = translatedIn('de').filter(([, , text]) => !storyTexts('de')[text] && translate(text) === text);
   assert.deepEqual(untranslated, []);
 });

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
-import { readStoryTexts } from '../../tools/bundle/story-texts.mjs';
-import { readBuiltInLecture } from '../../tools/shared/built-in-lectures.mjs';
 import { Session } from '../core/session/session.js';
 import { recordings } from '../pkg/recordings/index.js';
 import { Scenes } from '../views/story/scenes.js';
@@ -14,36 +12,6 @@ import { bugClaims } from '../views/why/texts/de/bugs.js';
 import { wasm } from './packages.js';
 
 const readRecorded = async (path) => JSON.parse(await readFile(`www/pkg/recordings/${path}`, 'utf8'));
-
-/** The lines of a lecture's slides, and its speaker notes. */
-async function textsOfLecture(name, lecture) {
-  const stories = wasm.read_lecture(lecture).part.map(() => '');
-  const lines = wasm.prepare_lecture(lecture, stories).parts.flatMap(({ slide }) => slide ?? []);
-  const { notes } = await readBuiltInLecture('www', name);
-  return [...lines.map(({ text }) => text), ...notes];
-}
-
-test('every sentence of a shipped story or lecture has a translation', async () => {
-  const said = /^(?:(?:title|subtitle|end) = |say (?:[\w-]+ )?|(?:ask|note|goal|hint) )"(.*?)"(?= (?:now )?\w|$)/gm;
-  const reasons = /^ask .* because "(.*)"$/gm;
-  const german = await readStoryTexts('www', 'de');
-  const problems = [];
-  for (const folder of ['scenarios', 'teaching/lecture/lectures']) {
-    for (const file of await readdir(`www/${folder}`)) {
-      const text = await readFile(`www/${folder}/${file}`, 'utf8');
-      if (folder === 'scenarios' && !/^say (?:[\w-]+ )?"/m.test(text)) continue;
-      const name = file.replace('.toml', '');
-      const sentences = [...text.matchAll(said), ...text.matchAll(reasons)].map(([, sentence]) => sentence);
-      if (folder === 'teaching/lecture/lectures') sentences.push(...(await textsOfLecture(name, text)));
-      const translated = german[name] ?? {};
-      delete german[name];
-      for (const sentence of sentences) if (!translated[sentence]) problems.push(`${name}.json lacks: ${sentence}`);
-      for (const sentence of Object.keys(translated))
-        if (!sentences.includes(sentence)) problems.push(`${name}.json no longer needs: ${sentence}`);
-    }
-  }
-  assert.deepEqual([...problems, ...Object.keys(german).map((name) => `${name}.json has no story`)], []);
-});
 
 test('so has every answer to a question', async () => {
   const { translate } = await loadLanguage('de');

@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { recordStories } from '../../tools/bundle/recordings.mjs';
-import { readStoryTexts } from '../../tools/bundle/story-texts.mjs';
 import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { readManual } from '../../tools/manual/manual.mjs';
 import { copySourceFiles } from '../../tools/shared/source-files.mjs';
@@ -52,23 +51,14 @@ test('the error about a broken scenario names its file', async (t) => {
   await assert.rejects(recordStories(www), /scenarios\/draft\.toml: /);
 });
 
-test('translations, lessons and the manual are read without strays', async (t) => {
-  const root = copyOf(
-    t,
-    'www/core/texts/de/stories',
-    'www/teaching/course/lessons',
-    'docs',
-    'README.md',
-    'CHANGELOG.md',
-  );
+test('lessons and the manual are read without strays', async (t) => {
+  const root = copyOf(t, 'www/teaching/course/lessons', 'docs', 'README.md', 'CHANGELOG.md');
   const readAll = async () => ({
-    translations: await readStoryTexts(join(root, 'www'), 'de'),
     lessons: await readLessons('en', join(root, 'www/teaching/course/lessons')),
     manual: await readManual(root),
   });
   const clean = await readAll();
 
-  addStrays(join(root, 'www/core/texts/de/stories'), 'election.json');
   addStrays(join(root, 'www/teaching/course/lessons'), '01-one-server.md');
   addStrays(join(root, 'docs'), 'install.md');
   addStrays(join(root, 'docs/pictures'), 'election.3.svg');

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use serde::Serialize;
 
 use super::Environment;
-use crate::protocol::{InitialState, listed};
+use crate::protocol::{InitialState, listed, storable};
 use crate::types::{NodeId, NodeSet};
 
 type Node = (NodeId, InitialState);
@@ -20,16 +20,18 @@ pub(crate) struct InferredTerms {
     /// The latest term of any entry.
     pub term: u64,
     pub nodes: NodeSet,
-    /// Tells the user so. Like the other notices of an opened run, it is translated in each language's `phrases.js`.
+    /// Tells the user so.
     pub sentence: String,
 }
 
 impl InferredTerms {
     fn new(term: u64, nodes: NodeSet) -> InferredTerms {
         let names = listed(nodes.iter());
-        let start = nodes.verb("starts", "start");
-        let sentence =
-            format!("{names} {start} in term {term}, because the logs show that this term has had its election.");
+        let sentence = if nodes.len() == 1 {
+            storable!("{names} starts in term {term}, because the logs show that this term has had its election.")
+        } else {
+            storable!("{names} start in term {term}, because the logs show that this term has had its election.")
+        };
         InferredTerms { term, nodes, sentence }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::playground::why::{Claim, Question, QuizTopic};
 use crate::playground::{self, Explanations, Playground};
-use crate::protocol::{Sentence, claim, node_id};
+use crate::protocol::{Sentence, claim, node_id, storable};
 use crate::scenario::{Condition, NodeField};
 use crate::types::{NodeId, NodeSet};
 
@@ -22,9 +22,9 @@ pub(super) fn explain(
     let text = match condition.observe_field(cluster) {
         Some((voter, NodeField::Vote, vote)) => return Ok((holds, explain_vote(voter, &vote, why)?)),
         Some((node, field, value)) => describe_field(cluster, node, field, &value)?,
-        None => seen,
+        None => format!("{seen}."),
     };
-    Ok((holds, only_claim(&claim!("note"(), "{}.", text))))
+    Ok((holds, only_claim(&claim!("note"(), "{}", text))))
 }
 
 /// Says for whom a node has voted in its term. The `vote` can also be `none`.
@@ -35,29 +35,31 @@ fn explain_vote(voter: NodeId, vote: &str, why: &Explanations<'_>) -> Result<Vec
     }
 }
 
-/// `n2's log ends at index 3`, in the words of the protocol.
+/// `n2's log ends at index 3.`, in the words of the protocol.
 fn describe_field(cluster: &Playground, node: NodeId, field: NodeField, value: &str) -> Result<String, String> {
     let words = playground::card(&cluster.settings().protocol).map_err(|why| why.to_string())?.words;
-    let slot = words.slot;
+    let slot_word = words.slot;
+    let epoch_word = words.epoch;
+    let commit_word = words.committed;
     Ok(match (field, value) {
-        (NodeField::Term, "none") if words.epoch.is_empty() => format!("{node} has no term"),
-        (NodeField::Term, "none") => format!("{node} has no {}", words.epoch),
-        (NodeField::Term, _) => format!("{node} is in {} {value}", words.epoch),
-        (NodeField::Last, "0") => format!("{node}'s log is empty"),
-        (NodeField::Last, _) => format!("{node}'s log ends at {slot} {value}"),
-        (NodeField::First, _) => format!("{node}'s log begins at {slot} {value}"),
-        (NodeField::Snapshot, "none") => format!("{node} has no snapshot"),
-        (NodeField::Snapshot, _) => format!("{node}'s snapshot ends at {slot} {value}"),
-        (NodeField::Applied, "0") => format!("{node} has applied nothing"),
-        (NodeField::Applied, _) => format!("{node} has applied its log up to {slot} {value}"),
+        (NodeField::Term, "none") if epoch_word.is_empty() => storable!("{node} has no term."),
+        (NodeField::Term, "none") => storable!("{node} has no {epoch_word}."),
+        (NodeField::Term, _) => storable!("{node} is in {epoch_word} {value}."),
+        (NodeField::Last, "0") => storable!("{node}'s log is empty."),
+        (NodeField::Last, _) => storable!("{node}'s log ends at {slot_word} {value}."),
+        (NodeField::First, _) => storable!("{node}'s log begins at {slot_word} {value}."),
+        (NodeField::Snapshot, "none") => storable!("{node} has no snapshot."),
+        (NodeField::Snapshot, _) => storable!("{node}'s snapshot ends at {slot_word} {value}."),
+        (NodeField::Applied, "0") => storable!("{node} has applied nothing."),
+        (NodeField::Applied, _) => storable!("{node} has applied its log up to {slot_word} {value}."),
         // Words such as `chosen` are no nouns.
-        (NodeField::Commit, _) if words.committed.ends_with("Index") => {
-            format!("{node}'s {} is {value}", words.committed)
+        (NodeField::Commit, _) if commit_word.ends_with("Index") => {
+            storable!("{node}'s {commit_word} is {value}.")
         }
-        (NodeField::Commit, "0") => format!("{node} knows of no commit"),
-        (NodeField::Commit, _) => format!("{node} knows that its log is committed up to {slot} {value}"),
-        (NodeField::Role, _) => format!("{node}'s role is {value}"),
-        (NodeField::Vote, _) => format!("{node}'s vote is for {value}"),
+        (NodeField::Commit, "0") => storable!("{node} knows of no commit."),
+        (NodeField::Commit, _) => storable!("{node} knows that its log is committed up to {slot_word} {value}."),
+        (NodeField::Role, role_word) => storable!("{node}'s role is {role_word}."),
+        (NodeField::Vote, _) => storable!("{node}'s vote is for {value}."),
     })
 }
 

@@ -3,6 +3,7 @@
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::view::{ClientCard, NodeCard, View, WINDOW};
+use crate::protocol::storable;
 use crate::protocol::view::{NodeView, Peer, Slot};
 use crate::scenario::condition::formula::{Number, number_in};
 use crate::scenario::condition::{Condition, Formula, NodeField};
@@ -200,8 +201,8 @@ fn compare_field(
 
 fn check_log(cluster: &Playground, node: NodeId, expected: &[String]) -> Result<Seen, String> {
     let seen = log(cluster, node)?;
-    let text = if seen.is_empty() { "empty".to_string() } else { seen.join(" ") };
-    Ok(Seen::new(seen == expected, format!("{node}'s log is {text}")))
+    let terms = if seen.is_empty() { "empty".to_string() } else { seen.join(" ") };
+    Ok(Seen::new(seen == expected, storable!("{node}'s log is {terms}")))
 }
 
 fn check_committed(view: &View, slot: u64) -> Seen {

@@ -10,6 +10,7 @@ mod tests;
 
 use crate::playground::settings::Settings;
 use crate::playground::{ProtocolCard, card};
+use crate::protocol::storable;
 use crate::reachability::{Log, Reign, log_text};
 use crate::scenario::{Line, Run, Scenario};
 use crate::types::NodeId;
@@ -18,17 +19,13 @@ use crate::types::NodeId;
 const MAX_LINES: usize = 3_000;
 const TOO_LONG: &str = "this history is too long to play: try shorter logs or smaller terms";
 
-const TITLE: &str = "How these logs could come about";
-const STORY: &str = "This is one way in which Raft can reach the given logs, and there may be others. Only the terms \
-    of the entries matter, so the leaders append no-op entries.";
-
 /// `reigns` must lead to `logs`. The error says why their story can't be played.
 pub(crate) fn write_story(logs: &[Log], reigns: &[Reign]) -> Result<Scenario, String> {
     if logs.len() == 1 {
         return Err("a single server has no elections to show: add the other servers, even with empty logs".into());
     }
     let mut writer = StoryWriter::new(logs.len())?;
-    writer.say("All logs start empty.")?;
+    writer.say(&storable!("All logs start empty."))?;
 
     let mut previous: Option<&Reign> = None;
     for reign in reigns {
@@ -37,7 +34,7 @@ pub(crate) fn write_story(logs: &[Log], reigns: &[Reign]) -> Result<Scenario, St
         previous = Some(reign);
     }
 
-    writer.say_after(previous, "Now the servers have the given logs.")?;
+    writer.say_after(previous, &storable!("Now the servers have the given logs."))?;
     // The reader may go on from here.
     writer.add("set extra_noops 0")?;
     for (node, log) in (1..).map(NodeId).zip(logs) {
@@ -63,7 +60,12 @@ impl StoryWriter {
         for (name, value) in [("num_nodes", servers.to_string().as_str()), ("noop", "false"), ("batch", "1")] {
             settings.set(name, value).map_err(|error| error.to_string())?;
         }
-        let scenario = Scenario { title: TITLE.into(), story: STORY.into(), settings, ..Scenario::default() };
+        let title = storable!("How these logs could come about");
+        let story = storable!(
+            "This is one way in which Raft can reach the given logs, and there may be others. Only the terms of the \
+             entries matter, so the leaders append no-op entries."
+        );
+        let scenario = Scenario { title, story, settings, ..Scenario::default() };
         Ok(StoryWriter {
             run: Run::new(&scenario).map_err(|error| error.to_string())?,
             scenario,
@@ -90,7 +92,8 @@ impl StoryWriter {
     /// Begins a scene with the restart of the leader that has just crashed, if there is one.
     fn say_after(&mut self, crashed: Option<&Reign>, caption: &str) -> Result<(), String> {
         let Some(Reign { leader, .. }) = crashed else { return self.say(caption) };
-        self.say(&format!("{leader} restarts. {caption}"))?;
+        let restart = storable!("{leader} restarts.");
+        self.say(&format!("{restart} {caption}"))?;
         self.add(&format!("restart {leader}"))
     }
 

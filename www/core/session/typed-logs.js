@@ -15,9 +15,9 @@ import { editScenario } from './edit-scenario.js';
 /** Nobody edits a longer log by hand. */
 export const MAX_ENTRIES = 100;
 const EXAMPLE = ['n1: 1 1 2 4', 'n2: 1 1 2', 'n3: 1 1 3 3'].join('\n');
-// These are stored in English, like the texts of stories, and a translation has them in its phrases.js.
-const TITLE = 'Given logs';
-const CAPTION = 'The servers start with these logs, and nobody leads yet.';
+// These are stored in English, like the texts of stories. tools/translations/extractors/generated.mjs reads them.
+export const TITLE = 'Given logs';
+export const CAPTION = 'The servers start with these logs, and nobody leads yet.';
 
 /**
  * The terms in each server's log. A view has only a window of the logs, so this reads one window after another.

@@ -6,7 +6,7 @@
 // language. Since drawing cannot wait, whoever loads a product later also waits for its words, with `withTexts`.
 
 import { chooseLanguage } from './choose-language.js';
-import { reportMissingTranslation, useTranslation, withTexts } from './catalogs.js';
+import { reportMissingTranslation, useTranslation } from './catalogs.js';
 import { glossaryTexts } from './glossary.js';
 import { stageTexts } from './stage.js';
 
@@ -73,8 +73,8 @@ export function loadFormerSentences(document) {
 export async function loadLanguage(wanted) {
   const tag = chooseLanguage([wanted]);
   if (tag === 'en') return ENGLISH;
-  const [{ liveLanguage }] = await Promise.all([import('./live-language.js').then(withTexts), useTranslation(tag)]);
-  const { formerSentences } = await import('./de/live.js');
+  const [{ loadLiveLanguage }] = await Promise.all([import('./live-language.js'), useTranslation(tag)]);
+  const { language, formerSentences } = await loadLiveLanguage(tag);
   if (formerSentences) formerSentencesInUse.add(formerSentences);
-  return liveLanguage(tag);
+  return language;
 }

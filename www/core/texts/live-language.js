@@ -1,20 +1,24 @@
 // Translates what a live cluster says. Only the readers of a translation load this.
 
-import { sentences, formerSentences, phrases } from './de/live.js';
+import { withTexts } from './catalogs.js';
+import { phrases } from './de/live.js';
 import { glossaryTexts } from './glossary.js';
 import { translatePhrases } from './phrases.js';
 import { stageTexts } from './stage.js';
+import { loadArchive, storedEnglishTranslator } from './stored-english.js';
 import { translateClaims } from './translate-claims.js';
 import { translateEvent } from './translate-event.js';
 
-/**
- * @param {string} tag of a translation
- * @returns {import('./languages.js').Language}
- */
-export function liveLanguage(tag) {
+/** @param {string} tag of a translation that is in use */
+export async function loadLiveLanguage(tag) {
+  const [archive] = await Promise.all([loadArchive(tag), withTexts(undefined)]);
+  const stored = storedEnglishTranslator(tag, archive);
+  // OLD: the phrases go once all labels have keys.
   const translateStored = (/** @type {string} */ text) =>
-    sentences[text] ?? formerSentences?.get(text) ?? translatePhrases(text, phrases);
-  return {
+    stored(text) === text && tag === 'de' ? translatePhrases(text, phrases) : stored(text);
+
+  /** @type {import('./languages.js').Language} */
+  const language = {
     tag,
     texts: stageTexts(tag),
     glossary: glossaryTexts(tag),
@@ -24,4 +28,5 @@ export function liveLanguage(tag) {
       return byKind ?? translateStored(text);
     },
   };
+  return { language, formerSentences: archive?.formerSentences };
 }

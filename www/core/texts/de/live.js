@@ -1,7 +1,5 @@
 // All that a story or a live cluster can say in German. The build joins the sentences of the files in stories/.
 
-export { formerSentences } from '../../../pkg/former-checksums-de.js';
-export { sentences } from '../../../pkg/sentences-de.js';
 export { claims } from './claims.js';
 export { faults } from './experiments.js';
 export { kinds } from './kinds.js';

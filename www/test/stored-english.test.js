@@ -1,0 +1,34 @@
+// Stories and polls hold plain English, which is translated by matching it.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { loadLanguage } from '../core/texts/languages.js';
+
+const german = (await loadLanguage('de')).translate;
+const chinese = (await loadLanguage('zh')).translate;
+
+test('a generated caption is translated sentence by sentence, with the lists of the language', () => {
+  const caption = 'n1 wins term 2 and appends entries 3 and 4. It crashes after n2, n3 and n4 get its whole log.';
+  assert.equal(
+    german(caption),
+    'n1 gewinnt Amtszeit 2 und hängt die Einträge 3 und 4 an. Er stürzt ab, nachdem n2, n3 und n4 sein ganzes Log erhalten haben.',
+  );
+  assert.equal(chinese(caption), 'n1 在任期 2 当选，并追加条目 3 和 4。n2、n3 和 n4 收到它的全部日志后，它崩溃了。');
+});
+
+test('a word of the protocol is translated within the sentence', () => {
+  assert.equal(german('No running server is the coordinator.'), 'Kein laufender Server ist Koordinator.');
+  assert.equal(german('No running server is the chief.'), 'Kein laufender Server ist chief.');
+});
+
+test('a poll keeps its translation although the simulation no longer writes its reason', () => {
+  assert.equal(german('The log of n2 is 1 1 2.'), 'Die Einträge im Log von n2 haben die Amtszeiten 1 1 2.');
+});
+
+test('a user’s own words stay as they are', () => {
+  for (const text of ['My server restarts.', 'constructor', '{node}', 'n1 restarts!', 'One.  Two. ', '']) {
+    assert.equal(german(text), text);
+    assert.equal(chinese(text), text);
+  }
+  assert.equal(chinese('Watch this. n1 restarts.'), 'Watch this. n1 重启。');
+});
