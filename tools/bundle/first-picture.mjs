@@ -10,7 +10,6 @@ import { LAYERS, drawPicture } from '../../www/views/stage/picture.js';
 import { element, escapeXml } from '../../www/views/stage/to-svg.js';
 import { FIRST_ACTIONS } from '../../www/shell/front-page/first-actions.js';
 import { frontPageTexts } from '../../www/shell/front-page/texts.js';
-import { loadLanguage } from '../../www/core/texts/languages.js';
 import { LANGUAGES } from '../shared/languages.mjs';
 import { recordFrontPage } from './recordings.mjs';
 import { openWasm } from '../shared/simulation.mjs';
@@ -143,11 +142,11 @@ export async function recordFirstPicture(from) {
   const [{ frames }] = scenes;
   const look = { paintMore: paintHints, isSteady: true, showsClient: true, hasLabels: true };
   const animation = animate(frames, look);
-  const variants = (await Promise.all(LANGUAGES.map(loadLanguage))).flatMap(({ tag, translate }) =>
+  const variants = LANGUAGES.flatMap((tag) =>
     [false, true].map((isTouch) => {
       const callout = frontPageTexts(tag).callout(isTouch);
       const classes = `if-${tag} if-${isTouch ? 'touch' : 'mouse'}`;
-      return { classes, options: { ...look, callout, translate, epochWord: translate(epoch) } };
+      return { classes, options: { ...look, callout, tag, epochWord: epoch } };
     }),
   );
   const pictures = Object.entries(ROOMS).map(([name, room]) => {

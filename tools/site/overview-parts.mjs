@@ -74,8 +74,7 @@ export async function openEdition(sources, tag, root) {
  * @param {string} story
  * @param {import('./thumbnail.mjs').Moment} moment
  */
-export const picture = async ({ from, translate }, story, moment) =>
-  thumbnail(await readRecording(from, story), moment, translate);
+export const picture = async ({ from, tag }, story, moment) => thumbnail(await readRecording(from, story), moment, tag);
 
 /**
  * A scene below its sentence, or below its question.

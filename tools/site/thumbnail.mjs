@@ -57,10 +57,10 @@ function withHighRows(layout, lastEntry) {
 /**
  * @param {import('../../www/views/story/recording.js').Recording} recording
  * @param {Moment} moment
- * @param {(text: string) => string} translate
+ * @param {string} tag of a language
  * @returns {string} an SVG element, which needs www/core/styles/picture.css
  */
-export function thumbnail(recording, { scene, isAsked }, translate) {
+export function thumbnail(recording, { scene, isAsked }, tag) {
   const frames = withFewerWords(sceneOf(recording, scene).frames);
   const animation = { ...animate(frames), clients: new Map() };
   const { nodes } = frames[frames.length - 1];
@@ -68,7 +68,7 @@ export function thumbnail(recording, { scene, isAsked }, translate) {
   const asked = isAsked ? nodes.filter(({ isUp }) => isUp) : [];
   const { marks } = drawPicture(animation, animation.duration, layout, {
     epochWord: '',
-    translate,
+    tag,
     ticks: new Map(asked.map(({ id }) => [id, 'open'])),
   });
   const plain = marks

@@ -111,11 +111,11 @@ function checkPicture({ marks }, where) {
 
 /** A scene on a stage, which draws as `Stage.draw` does. */
 class Screen {
-  constructor(frames, how, { size, language: { translate }, frameMs = FRAME_MS }) {
+  constructor(frames, how, { size, language: { tag }, frameMs = FRAME_MS }) {
     this.frameMs = frameMs;
     this.animation = animate(frames, {}, how);
     this.layout = layoutScene(frames, this.animation, ROOMS[size]);
-    this.options = { epochWord: translate('term'), translate };
+    this.options = { epochWord: 'term', tag };
   }
 
   canvasAt(time) {

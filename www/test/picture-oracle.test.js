@@ -77,10 +77,10 @@ function* playStory(core) {
 }
 
 /** Draws the end of an animation as `Stage.draw` does. */
-function drawAtRest({ frames, epochWord }, animation, { room, language: { translate }, isPaused }) {
+function drawAtRest({ frames, epochWord }, animation, { room, language: { tag }, isPaused }) {
   const layout = layoutScene(frames, animation, ROOMS[room]);
   const time = toAnimationTime(animation, animation.duration);
-  const options = { epochWord: translate(epochWord), translate };
+  const options = { epochWord, tag };
   const measure = () => new Canvas(animation, time, layout, options);
   if (isPaused) {
     Object.assign(options, { pausedMessages: new PausedMessages(), isFreezeFrame: true, frozenAt: time });

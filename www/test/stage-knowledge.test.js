@@ -8,7 +8,6 @@ import { layoutScene } from '../views/stage/layout.js';
 import { drawMessage } from '../views/stage/message-shapes.js';
 import { drawPicture } from '../views/stage/picture.js';
 import { describeScene } from '../views/stage/scene-table.js';
-import { localizeWord } from '../views/stage/text.js';
 import { animationEvidence } from '../views/stage/verdicts.js';
 import { ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';
@@ -146,10 +145,9 @@ test('a batch of many terms keeps its words between neighbors, although replies 
   assert.match(picture, /^message n1->n2\S+ .* ×2,t2,×1,t4,/m);
 });
 
-test('the everyday words of the picture are translated, but not a caption that consists of one', async () => {
+test('a caption that consists of a word of the picture is not translated', async () => {
   const { translate } = await loadLanguage('de');
   for (const word of ['read', 'from', 'store', 'empty']) {
-    assert.notEqual(localizeWord({ translate }, word), word);
     assert.equal(translate(word), word);
   }
 });

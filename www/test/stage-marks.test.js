@@ -9,7 +9,7 @@ import { drawPicture } from '../views/stage/picture.js';
 import { describeScene } from '../views/stage/scene-table.js';
 import { drawCounts, drawRole } from '../views/stage/shapes.js';
 import { timerAt } from '../views/stage/timers.js';
-import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { record } from './stage-runs.js';
 
@@ -158,9 +158,8 @@ test('votes and copies look different and say what they are, and a winner shows 
   ]);
 });
 
-test('the words of a count exist in German', async () => {
-  const { translate } = await loadLanguage('de');
-  const election = play('say "Elect."\ntimeout n2\nsettle', '', { translate }, { noop: true });
+test('the words of a count exist in German', () => {
+  const election = play('say "Elect."\ntimeout n2\nsettle', '', { tag: 'de' }, { noop: true });
   assert.deepEqual(countsBelow('n2', election).slice(0, 4), [
     '●○○ braucht 2 Stimmen',
     '●●○ 2 Stimmen ✓',

@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { MAX_DURATION, animate } from '../views/stage/animation.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { LAYERS, drawPicture } from '../views/stage/picture.js';
+import { wrapText } from '../views/stage/text.js';
 import { animationEvidence } from '../views/stage/verdicts.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
@@ -101,10 +102,10 @@ function findCrowded({ marks }) {
 }
 
 /** The end of a scene while its question is open. */
-function drawQuestion(frames, room, { translate }) {
+function drawQuestion(frames, room, { tag }) {
   const animation = animationEvidence(animate(frames), 'verdicts');
   const layout = layoutScene(frames, animation, { ...room, hasQuestion: true });
-  return drawPicture(animation, animation.duration, layout, { epochWord: translate('term'), translate });
+  return drawPicture(animation, animation.duration, layout, { epochWord: 'term', tag });
 }
 
 test('the check finds text that overlaps, is cut off or is too small', () => {
@@ -117,6 +118,11 @@ test('the check finds text that overlaps, is cut off or is too small', () => {
     'leader of b is too small',
     'leader of c covers leader of b',
   ]);
+});
+
+test('Chinese wraps between any two characters, but not before punctuation or inside a name', () => {
+  assert.deepEqual(wrapText('跟随者，n1 已提交', 1, 3.5), ['跟随', '者，', 'n1 已', '提交']);
+  assert.deepEqual(wrapText('not known to be', 1, 6), ['not known', 'to be']);
 });
 
 test('in every shipped scenario, scenes last at most five seconds and all their text can be read', async () => {
@@ -136,8 +142,8 @@ test('in every shipped scenario, scenes last at most five seconds and all their 
           const isCramped = name === crowd.name && size === 'figure on a phone';
           const room = isCramped ? { ...space, minSize: 11 } : space;
           const layout = layoutScene(frames, animation, room);
-          const drawAt = (share, { translate }) =>
-            drawPicture(animation, share * animation.duration, layout, { epochWord: translate('term'), translate });
+          const drawAt = (share, { tag }) =>
+            drawPicture(animation, share * animation.duration, layout, { epochWord: 'term', tag });
           const report = (when, [fault]) => {
             const where = `${name}, scene ${number + 1}, steps ${frames[0].step} to ${frames.at(-1).step}, ${when}, ${size}`;
             if (fault && !found.has(size) && found.add(size)) faults.push(`${where}: ${fault}`);
@@ -147,6 +153,7 @@ test('in every shipped scenario, scenes last at most five seconds and all their 
           stills.forEach((still, i) =>
             report(i ? 'end' : 'start', [...findFaults(still, room), ...findCrowded(still)]),
           );
+          if (frames === scene) report('in Chinese', findFaults(drawAt(1, { tag: 'zh-Hans' }), room));
           if (frames === scene && /^ask /m.test(text)) {
             report('without verdicts', findFaults(drawQuestion(frames, room, german), room));
           }

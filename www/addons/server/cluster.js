@@ -13,7 +13,8 @@
 import { html, render } from 'lit-html';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
 import { drawRole } from '../../views/stage/shapes.js';
-import { tableTexts } from '../../views/stage/texts.js';
+import { pictureTexts } from '../../views/stage/texts/picture.js';
+import { tableTexts } from '../../views/stage/texts/table.js';
 import { fitSentence } from '../../views/story/controls.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { isFullScreen, recedeWhenIdle } from '../../core/widgets/projector.js';
@@ -44,14 +45,14 @@ const sentence = find('.sentence');
 const note = find('.note');
 
 // The simulator knows why a node is silent, and sees whole logs. This page does not.
-const language = { ...ENGLISH, translate: (/** @type {string} */ word) => (word === 'crashed' ? '' : word) };
+pictureTexts('en').status.crashed = '';
 Object.assign(tableTexts('en'), {
   crashed: 'no report; last known state',
   empty: 'no entry known',
-  removed: (/** @type {number} */ index) => `entry ${index} is no longer shown`,
+  removed: (/** @type {{ index: number }} */ { index }) => `entry ${index} is no longer shown`,
 });
 const player = new ScenePlayer(find('.stage'), { onSelect() {}, onMenu() {} }, new AbortController().signal, {
-  language,
+  language: ENGLISH,
   onChange() {},
   onRest() {},
   onFrame: (frame) => listNodes(/** @type {import('./cluster-scenes.js').Frame} */ (frame)),

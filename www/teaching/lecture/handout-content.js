@@ -85,7 +85,7 @@ async function playStory(part, { session, scenes, language, awaitTurn }) {
     if (scenes.number === played.length) break;
     played.push(await describeCurrentScene(part, scenes, session.vocabulary.epoch, language));
     const [frame] = scenes.current?.frames ?? [];
-    legend ??= basicMarks(session.vocabulary, frame, language.translate);
+    legend ??= basicMarks(session.vocabulary, frame, language.tag);
     const hasEnded = scenes.isOver || scenes.current?.ending === 'calm';
     if (hasEnded && !scenes.upcoming) return { scenes: played, legend, error };
     await yieldIfDue();
@@ -108,7 +108,7 @@ async function describeCurrentScene(part, scenes, epochWord, language) {
   const own = (part.questions ?? []).filter(({ after }) => after === number);
   const questions = ofStory ? [...own, ofStory] : own;
 
-  const how = { earlier, epochWord, translate: language.translate };
+  const how = { earlier, epochWord, tag: language.tag };
   const picture = drawStill(scene.frames, { ...how, hidden: 'nothing' });
   const hidden = hiddenFor(questions, { asksLater: number < part.last_asking_scene });
   const pictureWithoutClues = hidden === 'nothing' ? picture : drawStill(scene.frames, { ...how, hidden });

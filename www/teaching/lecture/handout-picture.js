@@ -20,15 +20,15 @@ const ROOM = { width: 480, height: 310, top: 4, bottom: 4 };
  * @param {object} how
  * @param {{ frames: Frame[] }[]} how.earlier the scenes before it
  * @param {string} how.epochWord `term` in Raft
- * @param {(text: string) => string} how.translate
+ * @param {string} how.tag of a language
  * @param {import('../../views/stage/verdicts.js').Hidden} how.hidden
  * @returns {string} an SVG element, in which all texts are escaped
  */
-export function drawStill(frames, { earlier, epochWord, translate, hidden }) {
+export function drawStill(frames, { earlier, epochWord, tag, hidden }) {
   const look = { keptAnswers: keptAnswers(frames, earlier) };
   const animation = animationEvidence(animate(frames, look), hidden);
   const layout = layoutScene(frames, animation, { ...ROOM, hasQuestion: hidesVerdicts(hidden) });
-  const options = { ...look, epochWord: translate(epochWord), translate, isStill: true };
+  const options = { ...look, epochWord, tag, isStill: true };
   const picture = drawPicture(animation, animation.duration, layout, options);
   const attributes = { class: 'stage-marks', viewBox: `0 0 ${ROOM.width} ${ROOM.height}`, 'aria-hidden': 'true' };
   return element('svg', attributes, drawMarks(picture));

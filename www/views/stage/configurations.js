@@ -5,7 +5,8 @@
 import { splitNames } from '../../core/model/name-lines.js';
 import { LINE_HEIGHT } from './log-shapes.js';
 import { sameData } from './same-data.js';
-import { label, localize, textWidth } from './text.js';
+import { label, textWidth } from './text.js';
+import { textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Configuration | 'as the bands'} Configuration */
@@ -33,15 +34,16 @@ export function shownConfiguration({ configuration }, bandOwner) {
  * @param {Configuration} configuration
  * @param {number} columnWidth in units
  * @param {number} size of the text
+ * @param {{ tag?: string }} [pen] the number of lines is the same in every language
  * @returns {{ texts: string[], isNames?: boolean }[]} for each line, its wordings from long to short
  */
-function linesOf(configuration, columnWidth, size) {
-  if (configuration === 'as the bands') return [{ texts: ['uses old + new', 'old + new', 'joint', ''] }];
+function linesOf(configuration, columnWidth, size, pen = {}) {
+  const { configuration: words, entry } = textsOf(pen);
+  if (configuration === 'as the bands') return [{ texts: [words.both, words.bothShort, entry.joint, ''] }];
   return configuration.flatMap(({ voters, needed }, group) => {
-    const verb = needed === undefined ? 'uses' : 'needs';
-    const word = group === 0 ? verb : 'and';
+    const { long, short, withoutCount } = group === 0 ? words.first : words.second;
     // A number without its verb would read as the votes that the node has.
-    const wordings = needed === undefined ? [word] : [`${word} ${needed} of`, `${word} ${needed}`];
+    const wordings = needed === undefined ? [withoutCount] : [long({ count: needed }), short({ count: needed })];
     const heading = { texts: [...wordings, group === 0 ? '' : '+'] };
 
     for (let count = 1; count <= MAX_NAME_LINES; count++) {
@@ -49,7 +51,7 @@ function linesOf(configuration, columnWidth, size) {
       const fits = lines.every((line) => textWidth(line, size) <= WIDTH_SHARE * columnWidth);
       if (fits) return [heading, ...lines.map((line) => ({ texts: [line], isNames: true }))];
     }
-    return [heading, { texts: [`${voters.length} voters`, ''] }];
+    return [heading, { texts: [words.voters({ count: voters.length }), ''] }];
   });
 }
 
@@ -73,9 +75,8 @@ export const configurationHeight = (configurations, columnWidth, size) =>
  */
 export function drawConfiguration(configuration, top, width, pen) {
   const size = pen.minFontSize ?? 0;
-  return linesOf(configuration, width, size).flatMap(({ texts, isNames }, line) => {
+  return linesOf(configuration, width, size, pen).flatMap(({ texts, isNames }, line) => {
     const place = { y: top + (line + 0.5) * LINE_HEIGHT * size, size, width };
-    const wordings = texts.map((text) => localize(pen, text));
-    return label(isNames ? 'role strong' : 'role', wordings, place, pen);
+    return label(isNames ? 'role strong' : 'role', texts, place, pen);
   });
 }

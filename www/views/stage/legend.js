@@ -1,16 +1,20 @@
 // The ten marks that a beginner meets. The app's legend starts with them, and a lecture's handout prints them.
 
+import { joinSentences } from '../../core/model/punctuation.js';
+import { commitWord, epochName, roleName } from '../../core/model/protocol-words.js';
 import { createSvg } from '../../core/widgets/svg.js';
 import { drawCommitIndex, drawEntry, drawStruckEntry } from './log-shapes.js';
 import { drawPointerFrame } from './pointer-shapes.js';
 import { ROLE_MARK } from './role-marks.js';
 import { drawCount, drawHead, drawTimer } from './shapes.js';
-import { localize, localizeWord } from './text.js';
+import { legendTexts } from './texts/legend.js';
+import { textsOf } from './words.js';
 
 /** @import { Vocabulary } from '../../core/model/types.js' */
 /** @import { Frame, FrameNode } from './frame.js' */
-/** @import { Pen, Shape } from './text.js' */
+/** @import { Shape } from './text.js' */
 
+/** @typedef {import('./text.js').Pen & { tag: string }} Pen */
 /** @typedef {{ classes: string, shapes: Shape[], y?: number }} Part a mark of the stage, moved down by `y` */
 /** @typedef {{ name: string, meaning: string, parts: Part[] }} LegendItem */
 
@@ -66,22 +70,24 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   const hasLeader = commitWords || nodes.some(({ mark }) => mark === ROLE_MARK.leader);
   const hasTimers = Object.keys(timers).length > 0;
 
-  const sentences = [hasEpochs ? `The color stands for its ${epoch}.` : 'The column below it shows what it stores.'];
-  if (hasTimers) sentences.push('The ring is its election timer.');
+  const { tag } = pen;
+  const texts = legendTexts(tag);
+  const sentences = [hasEpochs ? texts.color({ kind: epoch, epoch: epochName(epoch, tag) }) : texts.column];
+  if (hasTimers) sentences.push(texts.timer);
   const timer = hasTimers ? drawTimer(HEAD_RADIUS, 0.7) : [];
   /** @type {LegendItem[]} */
   const items = [];
   if (roles.some(({ mark }) => mark === ROLE_MARK.follower)) {
     items.push({
-      name: localizeWord(pen, 'server'),
-      meaning: localize(pen, sentences.join(' ')),
+      name: texts.server,
+      meaning: joinSentences(sentences, tag),
       parts: [{ classes: 'head plain', shapes: [...drawServer({}, pen), ...timer] }],
     });
   }
   if (candidate) {
     items.push({
-      name: localize(pen, candidate.name),
-      meaning: localize(pen, 'It asks to lead. Each filled dot is a yes.'),
+      name: roleName(candidate.name, tag),
+      meaning: texts.candidate,
       parts: [
         { classes: 'head seeking', shapes: drawServer({ mark: ROLE_MARK.candidate }, pen, 5.4), y: 2 },
         { classes: 'count', shapes: drawCount(VOTES, 10, WIDTH) },
@@ -90,15 +96,14 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   }
   if (leader && hasLeader) {
     items.push({
-      // The single server's role is an everyday word.
-      name: localize(pen, localizeWord(pen, leader.name)),
-      meaning: localize(pen, 'The crown marks the server that takes writes.'),
+      name: roleName(leader.name, tag),
+      meaning: texts.leader,
       parts: [{ classes: 'head crown', shapes: drawServer({ mark: ROLE_MARK.leader }, pen), y: 3 }],
     });
   }
   items.push({
-    name: localize(pen, 'crashed'),
-    meaning: localize(pen, 'The server is down, and only its disk is left.'),
+    name: textsOf(pen).status.crashed,
+    meaning: texts.crashed,
     parts: [{ classes: 'head crashed', shapes: drawServer({ isUp: false }, pen) }],
   });
   return items;
@@ -112,25 +117,25 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
  * @returns {LegendItem[]}
  */
 function logItems({ committed, uncommitted, index }, pen) {
+  const texts = legendTexts(pen.tag);
   return [
     {
-      name: localize(pen, uncommitted),
-      meaning: localize(pen, 'A dashed entry may still be lost.'),
+      name: commitWord(uncommitted, pen.tag),
+      meaning: texts.uncommitted,
       parts: [entryPart('', drawEntry, pen)],
     },
     {
-      name: localize(pen, committed),
-      meaning: localize(pen, 'A solid entry is final, even if its server doesn’t know that yet.'),
+      name: commitWord(committed, pen.tag),
+      meaning: texts.committed,
       parts: [entryPart('committed', drawEntry, pen)],
     },
     {
-      name: localize(pen, index),
-      meaning: localize(pen, 'The server holds 3 final entries, but has learned of only 2.'),
+      name: commitWord(index, pen.tag),
+      meaning: texts.commitIndex,
       parts: [{ classes: '', shapes: drawCommitIndex({ known: 2, committedInLog: 3 }, WIDTH, pen) }],
     },
     {
-      name: localizeWord(pen, 'overwritten'),
-      meaning: localize(pen, 'A struck-out entry has just been removed from its log.'),
+      ...texts.overwritten,
       parts: [entryPart('overwritten', drawStruckEntry, pen)],
     },
   ];
@@ -143,16 +148,15 @@ function logItems({ committed, uncommitted, index }, pen) {
  * @returns {LegendItem[]}
  */
 function sceneItems(pen) {
+  const texts = legendTexts(pen.tag);
   const box = { x: -ENTRY_WIDTH / 2, y: -ENTRY_HEIGHT / 2, width: ENTRY_WIDTH, height: ENTRY_HEIGHT };
   return [
     {
-      name: localizeWord(pen, 'partition'),
-      meaning: localize(pen, 'No message between servers crosses the wall.'),
+      ...texts.partition,
       parts: [{ classes: '', shapes: [['path', { class: 'wall', d: WALL }]] }],
     },
     {
-      name: localizeWord(pen, 'frame'),
-      meaning: localize(pen, 'It surrounds what the caption is about.'),
+      ...texts.frame,
       parts: [{ classes: '', shapes: drawPointerFrame(box) }],
     },
   ];
@@ -164,11 +168,11 @@ function sceneItems(pen) {
  *
  * @param {Vocabulary} vocabulary
  * @param {Frame} frame any frame of a run of that protocol
- * @param {(text: string) => string} translate
+ * @param {string} tag of a language
  * @returns {LegendItem[]}
  */
-export function basicMarks(vocabulary, frame, translate) {
-  const pen = { epochWord: '', minFontSize: MIN_TEXT, translate };
+export function basicMarks(vocabulary, frame, tag) {
+  const pen = { epochWord: '', minFontSize: MIN_TEXT, tag };
   const ofLogs = frame.commitWords ? logItems(frame.commitWords, pen) : [];
   return [...serverItems(vocabulary, frame, pen), ...ofLogs, ...sceneItems(pen)];
 }

@@ -2,18 +2,9 @@
 // below them. Lengths are in layout units. A list of texts holds alternative wordings from long to short, of which the
 // first that fits is drawn. An entry's detail is its epoch, or a note that it is a retry.
 
-import {
-  BASELINE,
-  SMALL_TEXT,
-  epochTexts,
-  fitSize,
-  label,
-  localize,
-  round,
-  smallFontSize,
-  textAt,
-  textWidth,
-} from './text.js';
+import { joinItems } from '../../core/model/punctuation.js';
+import { BASELINE, SMALL_TEXT, fitSize, label, round, smallFontSize, textAt, textWidth } from './text.js';
+import { entryText, epochTexts, textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('./frame.js').Epoch} Epoch */
@@ -70,9 +61,9 @@ export const twoLineHeight = ({ minFontSize = 0 }) => Math.max(7.4, 2.3 * minFon
  * @param {Pen} pen
  */
 function retryTexts({ isSkipped }, pen) {
-  if (isSkipped === undefined) return [localize(pen, 'retry')];
-  const effect = isSkipped ? 'no effect' : 'runs again';
-  return [localize(pen, `retry, ${effect}`), `↻ ${localize(pen, effect)}`, localize(pen, 'retry')];
+  const { retry, skipped, skippedShort, repeated, repeatedShort } = textsOf(pen).entry;
+  if (isSkipped === undefined) return [retry];
+  return isSkipped ? [skipped, `↻ ${skippedShort}`, retry] : [repeated, `↻ ${repeatedShort}`, retry];
 }
 
 /** @typedef {Pick<Entry, 'text' | 'labels' | 'lines' | 'isRefused' | 'retry'> & { epoch?: Epoch }} ShownEntry */
@@ -108,9 +99,9 @@ function textOnTwoLines({ text, labels = [text], isRefused, retry }, details, wi
   const command = label('entry-text', labels, upper, pen);
   if (!isRefused) return [...command, ...label('entry-epoch', [...details, ''], lower, pen)];
 
-  const refused = localize(pen, 'refused');
+  const words = textsOf(pen).entry;
   const [, shortEpoch] = details;
-  const refusals = [`${refused}, ${retry ? localize(pen, 'retry') : shortEpoch}`, refused, '✗'];
+  const refusals = [joinItems([words.refused, retry ? words.retry : shortEpoch], pen.tag ?? 'en'), words.refused, '✗'];
   return [...command, ...label('entry-text', refusals, lower, pen)];
 }
 
@@ -182,12 +173,13 @@ function wrappedText({ lines = [] }, details, width, height, pen) {
 function textOnOneLine({ text, labels = [text], isRefused, retry }, details, width, height, pen) {
   const size = Math.max(pen.minFontSize ?? 0, Math.min(4, height * ONE_LINE_SHARE));
   const line = { y: height / 2, size, width };
+  const words = textsOf(pen).entry;
   const commands = isRefused
-    ? [`${labels[0]} ${localize(pen, 'refused')}`, ...labels.map((each) => `✗ ${each}`)]
+    ? [words.refusedCommand({ command: labels[0] }), ...labels.map((each) => `✗ ${each}`)]
     : labels;
   // To make room for the detail, the command may use its second wording, but must not lose the word "refused".
   const bestCommands = commands.slice(0, isRefused ? 1 : 2);
-  const both = textSideBySide(bestCommands, isRefused && retry ? [localize(pen, 'retry')] : details, line, pen);
+  const both = textSideBySide(bestCommands, isRefused && retry ? [words.retry] : details, line, pen);
   if (both) return both;
 
   let texts = commands;
@@ -260,7 +252,7 @@ export function drawCommitIndex({ known, committedInLog }, width, pen) {
   const size = smallFontSize(pen);
   const number = String(known);
   // The number and the rest, such as `of 3`, have different styles, so they are two texts that are centered together.
-  const rest = localize(pen, `${known} of ${committedInLog}`).slice(number.length).trim();
+  const rest = textsOf(pen).ofCommitted({ total: committedInLog });
   const restWidth = textWidth(` ${rest}`, size);
   const total = textWidth(number, size) + restWidth;
   if (known === committedInLog || total > width) return label('commit-index', [number], { size, width }, pen);
@@ -285,11 +277,13 @@ export function drawEntryText(entry, width, height, pen) {
   const hasTwoLines = details.length > 0 && height >= twoLineHeight(pen);
   const drawText = hasTwoLines ? textOnTwoLines : textOnOneLine;
   const room = width - PADDING;
-  const wrapped = hasTwoLines ? wrappedText(entry, details, room, height, pen) : undefined;
+  const localize = (/** @type {string} */ text) => entryText(text, pen);
+  const lines = entry.lines?.map(localize);
+  const wrapped = hasTwoLines ? wrappedText({ ...entry, lines }, details, room, height, pen) : undefined;
   // If the servers of a configuration fit at the smallest font size, they are preferred to a larger "config".
-  const spaced = entry.lines?.join(' ') ?? '';
+  const spaced = lines?.join(' ') ?? '';
   const names = [spaced, spaced.replace(' → ', '→')].find((text) => textWidth(text, pen.minFontSize ?? 0) <= room);
-  const shown = names ? { ...entry, labels: [names] } : entry;
+  const shown = { ...entry, labels: names ? [names] : (entry.labels ?? [entry.text]).map(localize) };
   return wrapped ?? drawText(shown, details, room, height, pen);
 }
 
@@ -315,8 +309,8 @@ export function drawSnapshot(details, width, height, pen) {
   const shownDetails = details.slice(0, Math.max(0, linesThatFit - 1));
   // The lines are centered in the room below the cap.
   const nameY = capHeight + (height - capHeight - shownDetails.length * lineHeight) / 2;
-  const word = localize(pen, 'snapshot');
-  const names = [word, `${word.slice(0, 4)}.`, word.charAt(0)];
+  const { long, short, initial } = textsOf(pen).snapshot;
+  const names = [long, short, initial];
   const nameSize = Math.min(3.3, height * ONE_LINE_SHARE);
   shapes.push(...label('stone-text', names, { y: nameY, size: nameSize, width: width - PADDING }, pen));
   for (const [i, texts] of shownDetails.entries()) {

@@ -3,7 +3,8 @@
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { ENTRY_CORNER, GAP, drawEntryText, drawSnapshot, twoLineHeight } from './log-shapes.js';
-import { BASELINE, epochTexts, fit, localize, round, smallFontSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, round, smallFontSize, textAt, textWidth } from './text.js';
+import { entryText, epochTexts, messageText, textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
 /** @typedef {import('./frame.js').Run} Run */
@@ -81,14 +82,14 @@ export function drawMessage({ kind, text, labels = [text], runs }, pen, { isChip
   if (kind === 'ping') return HEARTBEAT;
   if (kind === 'snapshot') return isChip ? blankBox('stone', ENTRY_CORNER) : drawFlyingSnapshot(labels, pen);
   if (kind === 'entry') {
-    const withoutEpoch = { text, labels: text ? labels : ['entry'], count: 1 };
+    const withoutEpoch = { text, labels: text ? labels : [textsOf(pen).entry.any], count: 1 };
     return drawFlyingEntries(limitRuns(runs ?? [withoutEpoch]), pen, { isChip, isFlat });
   }
 
   const style = kind === 'request' || kind === 'answer' ? 'client' : 'ask';
   if (isChip) return blankBox(`${style}-pill`, 2.5);
   // A value that a client has read comes in quotes, which keep it from being translated. The picture omits them.
-  const texts = labels.map((each) => localize(pen, each).replaceAll('"', '') || '?');
+  const texts = labels.map((each) => messageText(each, pen).replaceAll('"', '') || '?');
   return drawPill(`${style}-pill`, `${style}-text`, texts, MAX_PILL_WIDTH * smallFontSize(pen), pen);
 }
 
@@ -100,7 +101,7 @@ export function drawMessage({ kind, text, labels = [text], runs }, pen, { isChip
  */
 function drawFlyingSnapshot(labels, pen) {
   const small = smallFontSize(pen);
-  const width = textWidth(localize(pen, 'snapshot'), small) + BLOCK_PADDING;
+  const width = textWidth(textsOf(pen).snapshot.long, small) + BLOCK_PADDING;
   // Two lines and the cap.
   const height = 2.5 * small + 2.6;
   return shifted(drawSnapshot([labels], width, height, pen), 0, -height / 2);
@@ -122,8 +123,11 @@ function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, has
     return { text: brief, width: Math.max(textWidth(brief, small), textWidth(shortEpoch, small)) + BLOCK_PADDING };
   }
   const maxWidth = MAX_ENTRY_TEXT_WIDTH * small;
+  const wordings = labels.map((each) => entryText(each, pen));
   const found =
-    count > 1 ? fit([localize(pen, `${count} entries`)], small, Infinity, pen) : fit(labels, ENTRY_TEXT, maxWidth, pen);
+    count > 1
+      ? fit([textsOf(pen).entry.several({ count })], small, Infinity, pen)
+      : fit(wordings, ENTRY_TEXT, maxWidth, pen);
   const epochWidth = hasOneLine && shortEpoch ? textWidth(` ${shortEpoch}`, small) + BLOCK_PADDING : 0;
   const width = Math.max(MIN_ENTRY_WIDTH * small, textWidth(found.text, found.size) + epochWidth + BLOCK_PADDING);
   return { text: found.text, width };

@@ -43,7 +43,7 @@ const RANK = { selectable: 0, flying: 1, resting: 2, ended: 3 };
 /** The options that move or resize a message or a client. */
 const SKY_OPTIONS = /** @type {const} */ ([
   'epochWord',
-  'translate',
+  'tag',
   'pins',
   'frozenAt',
   'pausedMessages',

@@ -1,12 +1,14 @@
 // Paints the clients at the top of the stage: each is a person with a name, and a note with its request or its answer.
 
+import { localName } from '../../core/model/names.js';
 import { changeAt } from './animation.js';
 import { boxAround } from './boxes.js';
 import { drawPill } from './message-shapes.js';
 import { paintPath } from './paint-paths.js';
 import { HALF_PERSON, clientPlace, routeOf } from './routes.js';
 import { drawClient } from './shapes.js';
-import { localize, localizeWord, smallFontSize } from './text.js';
+import { smallFontSize } from './text.js';
+import { answerText, messageText, textsOf } from './words.js';
 
 /** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -96,7 +98,7 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
   const { layout, pen, options } = canvas;
   const { unit } = layout;
   const number = id.slice(1);
-  const names = options.clientName ? [options.clientName] : [`${localize(pen, 'client')} ${number}`, number];
+  const names = options.clientName ? [options.clientName] : [localName(`client ${number}`, pen.tag ?? 'en'), number];
   const halfLine = smallFontSize(pen) / 2;
   const box = {
     x,
@@ -125,20 +127,15 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
  */
 function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
   if (answer === undefined) return [`${request} …`, `${request}`, '…'];
+  const words = textsOf(pen).client;
   if (read && value !== undefined) {
-    const text = `${localizeWord(pen, 'read')} ${answer}`;
-    return [
-      `${text} ${localizeWord(pen, 'from')} ${nodes.get(read.node)?.name}`,
-      text,
-      `← ${answer}`,
-      `← ${value}`,
-      '←',
-    ];
+    const server = localName(nodes.get(read.node)?.name ?? read.node, pen.tag ?? 'en');
+    return [words.readFrom({ pair: answer, server }), words.read({ pair: answer }), `← ${answer}`, `← ${value}`, '←'];
   }
   if (!failure) return [`${answer} ✓`, '✓'];
-  const translated = answer.replace(failure, localize(pen, failure));
-  const texts = [translated, localize(pen, failure), '✗'];
-  if (failure === 'refused') texts.unshift(`${translated}: ${localize(pen, 'key exists')}`);
+  const translated = answerText({ answer, failure }, pen);
+  const texts = [translated, messageText(failure, pen), '✗'];
+  if (failure === 'refused') texts.unshift(words.keyExists({ answer: translated }));
   return texts;
 }
 

@@ -2,6 +2,7 @@
 // of the rows, the legend for dashed and solid entries, and a note about stores that are behind. layout-footer.js says
 // where they go.
 
+import { commitWord } from '../../core/model/protocol-words.js';
 import { commitIndexOf } from './knowledge.js';
 import { middleOf } from './layout-footer.js';
 import { LINE_HEIGHT, drawCommitIndex } from './log-shapes.js';
@@ -11,14 +12,13 @@ import {
   SMALL_TEXT,
   fit,
   label,
-  localize,
-  localizeWord,
   round,
   smallFontSize,
   textAt,
   textWidth,
   wrapText,
 } from './text.js';
+import { textsOf } from './words.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -75,11 +75,11 @@ export function paintFooterText(canvas, { hasNote }) {
   const { frame, layout, pen } = canvas;
   const { commitWords } = frame;
   const nodes = [...canvas.nodes.values()];
-  if (nodes.some(({ store }) => store)) paintRowLabel(canvas, 'store', localizeWord(pen, 'store'));
+  if (nodes.some(({ store }) => store)) paintRowLabel(canvas, 'store', textsOf(pen).store.name);
   if (!commitWords) return;
 
   const hasIndexes = layout.footer.commitIndex.height > 0 && nodes.some(({ commitIndex }) => commitIndex !== undefined);
-  if (hasIndexes) paintRowLabel(canvas, 'commitIndex', localize(pen, commitWords.index));
+  if (hasIndexes) paintRowLabel(canvas, 'commitIndex', commitWord(commitWords.index, pen.tag ?? 'en'));
   const hasEntries = canvas.animation.entries.some(({ appearsAt }) => appearsAt <= canvas.time);
   const paintLegend = layout.footer.isWide ? paintLegendBeside : paintLegendBelow;
   if (hasEntries) paintLegend(canvas, legendEntries(canvas, commitWords));
@@ -137,10 +137,10 @@ function paintRowLabel(canvas, row, name) {
  * @returns {LegendEntry[]} from top to bottom, like the entries of a log
  */
 function legendEntries({ animation, pen }, { committed, uncommitted }) {
-  if (animation.hidesVerdicts) return [{ name: 'hidden', text: localize(pen, 'commits hidden') }];
+  if (animation.hidesVerdicts) return [{ name: 'hidden', text: textsOf(pen).commitsHidden }];
   return [
-    { name: 'dashed', text: localize(pen, uncommitted), classes: 'sample' },
-    { name: 'solid', text: localize(pen, committed), classes: 'sample committed' },
+    { name: 'dashed', text: commitWord(uncommitted, pen.tag ?? 'en'), classes: 'sample' },
+    { name: 'solid', text: commitWord(committed, pen.tag ?? 'en'), classes: 'sample committed' },
   ];
 }
 
@@ -277,11 +277,8 @@ function paintNote(canvas, { committed }) {
   const nodesAtEnd = animation.frames[animation.frames.length - 1].value.nodes;
   if (note.height === 0 || ![...canvas.nodes.values()].some(isBehind) || !nodesAtEnd.some(isBehind)) return;
 
-  const wordings = [
-    'A server applies an entry to its store only after it learns that the entry is …',
-    'Servers apply only what they know is …',
-  ];
-  const texts = wordings.map((wording) => `${localize(pen, wording).replace('…', localize(pen, committed))}.`);
+  const { long, short } = textsOf(pen).whyBehind;
+  const texts = [long, short].map((message) => message({ committed: commitWord(committed, pen.tag ?? 'en') }));
   const place = { size: layout.minFontSize, width: canvas.toUnits(layout.width) };
   canvas.add({
     key: 'why behind',

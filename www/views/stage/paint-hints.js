@@ -5,7 +5,8 @@ import { courseOf } from './barriers.js';
 import { clamp01, ease, pointAt } from './curves.js';
 import { rowY } from './layout.js';
 import { ROLE_MARK } from './role-marks.js';
-import { BASELINE, fit, localize, round, smallFontSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, round, smallFontSize, textAt, textWidth } from './text.js';
+import { textsOf } from './words.js';
 import { LANDING_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -55,18 +56,17 @@ export function paintHints(canvas) {
  * Paints a gray label, and moves it sideways as far as needed to keep it inside the picture.
  *
  * @param {Canvas} canvas
- * @param {string} word in English
+ * @param {'log' | 'timer' | 'heartbeat'} name
  * @param {{ x: number, y: number, opacity?: number }} place of the middle of its baseline
  */
-function paintLabel(canvas, word, { x, y, opacity }) {
+function paintLabel(canvas, name, { x, y, opacity }) {
   const { layout, pen } = canvas;
   const size = smallFontSize(pen);
-  const fullText = localize(pen, word);
-  // A narrow picture has room only for the last word.
-  const text = layout.isPortrait ? fullText.replace(/.*[ -]/, '') : fullText;
+  const { hints } = textsOf(pen);
+  const text = name === 'timer' && layout.isPortrait ? hints.timerShort : hints[name];
   const halfWidth = (textWidth(text, size) / 2) * layout.unit;
   canvas.add({
-    key: `hint ${word}`,
+    key: `hint ${name}`,
     layer: 'hints',
     opacity,
     transform: canvas.transformAt(Math.max(halfWidth, Math.min(x, layout.width - halfWidth)), y),
@@ -120,7 +120,7 @@ function labelTimer(canvas) {
   const node = nodes.filter(({ id }) => timers[id]).at(-1);
   const head = node && canvas.heads.get(node.id);
   if (!head) return;
-  paintLabel(canvas, 'election timer', {
+  paintLabel(canvas, 'timer', {
     x: head.x + radius + (isPortrait ? -2 : 1) * unit,
     y: head.y - radius - 3.4 * unit,
   });

@@ -6,7 +6,8 @@ import { clamp01, ease, easedProgress, lerp } from './curves.js';
 import { rowY } from './layout.js';
 import { ENTRY_CORNER, NO_OP, PADDING, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
 import { pointedIndex } from './pointers.js';
-import { epochTexts, label, round, textWidth } from './text.js';
+import { label, round, textWidth } from './text.js';
+import { epochTexts } from './words.js';
 import { COMMIT_MS, FALL_MS, MERGE_MS } from './timing.js';
 
 /** @typedef {import('./log-changes.js').StoredEntry} StoredEntry */

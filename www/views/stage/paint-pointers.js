@@ -8,7 +8,8 @@ import { WIDE_COUNT_SHARE } from './paint-nodes.js';
 import { drawPointerFrame, drawTag, tagSize } from './pointer-shapes.js';
 import { findCopies, hasPointer } from './pointers.js';
 import { ROLE_MARK } from './role-marks.js';
-import { SMALL_TEXT, localize, round, smallFontSize } from './text.js';
+import { SMALL_TEXT, round, smallFontSize } from './text.js';
+import { textsOf } from './words.js';
 import { POINTER_MS } from './timing.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -53,7 +54,7 @@ export function paintPointers(canvas) {
 
     if (!copies || areas.length === 0 || hasTag) continue;
     hasTag = true;
-    const tally = { text: copies.tally, opacity };
+    const tally = { ...copies.tally, opacity };
     const fitsAbove = paintTagAbove(canvas, areas, tally);
     if (!fitsAbove) hasTagBelow = paintTagBelow(canvas, pointer, tally);
   }
@@ -184,7 +185,7 @@ function paintOutline(canvas, key, { left, right, top, bottom }, opacity) {
   });
 }
 
-/** @typedef {{ text: string, opacity: number }} Tally its text is in English */
+/** @typedef {ReturnType<typeof findCopies>['tally'] & { opacity: number }} Tally */
 
 /**
  * Paints the tag on top of an outline, at the first place where it covers no entry and no count.
@@ -196,7 +197,7 @@ function paintOutline(canvas, key, { left, right, top, bottom }, opacity) {
  */
 function paintTagAbove(canvas, areas, tally) {
   const { layout, pen, heads, nodes, animation } = canvas;
-  const text = localize(pen, tally.text);
+  const text = textsOf(pen).holders[tally.among](tally);
   const { width, height } = tagSize(text, smallFontSize(pen) * layout.unit);
   const [{ top }] = areas;
 
@@ -232,7 +233,7 @@ function paintTagBelow(canvas, { first }, tally) {
   const { layout, pen } = canvas;
   const { note } = layout.footer;
   if (note.height === 0) return false;
-  const text = localize(pen, `entry ${first} is ${tally.text}`);
+  const text = textsOf(pen).entryHolders[tally.among]({ ...tally, index: first });
   paintTag(canvas, text, { x: layout.width / 2, y: middleOf(note) }, tally.opacity, pen.minFontSize);
   return true;
 }

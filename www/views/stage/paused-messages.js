@@ -4,6 +4,7 @@
 // The routes lie too close together for that, so a spot can be off its route, and the path bends to reach it. Unlike
 // the rest of the picture, this keeps state: a message keeps its spot while the user drops or delivers the others.
 
+import { localName } from '../../core/model/names.js';
 import { toAnimationTime } from './animation.js';
 import { courseOf, isLostAtBarrier, sideOf } from './barriers.js';
 import { boxAround, overlap } from './boxes.js';
@@ -16,7 +17,7 @@ import { legendBoxes } from './paint-footer.js';
 import { tagSize } from './pointer-shapes.js';
 import { headBoxes, restingPlaces } from './resting-places.js';
 import { shapesOf } from './sky-shapes.js';
-import { BASELINE, localize, round, smallFontSize, textAt, textWidth } from './text.js';
+import { BASELINE, round, smallFontSize, textAt, textWidth } from './text.js';
 import { cutBoxes } from './wires.js';
 
 /** @typedef {import('./animation.js').Flight} Flight */
@@ -58,7 +59,7 @@ const ADDRESS_HEIGHT = 1.2;
 function drawWithAddress(canvas, { message }) {
   const { pen, nodes, layout } = canvas;
   const { unit, minFontSize: size } = layout;
-  const nameOf = (/** @type {string} */ id) => nodes.get(id)?.name ?? `${localize(pen, 'client')} ${id.slice(1)}`;
+  const nameOf = (/** @type {string} */ id) => localName(nodes.get(id)?.name ?? id, pen.tag ?? 'en');
   const address = `${nameOf(message.from)}→${nameOf(message.to)}`;
   const shapes = shapesOf(canvas, message, { isChip: false });
   const body = boxAround(shapes, { x: 0, y: 0 }, 1);

@@ -50,7 +50,7 @@ export const LAYERS = /** @type {const} */ ([
 
 /**
  * @typedef {object} Drawing
- * @property {string} epochWord `term` in Raft
+ * @property {string} epochWord as the protocol has it: `term` in Raft
  * @property {boolean} [isStill] whether the paths of all messages are visible, for reduced motion
  * @property {number} [frozenAt] when the picture was last frozen, on the clock of the animation. Entries that were
  *   falling then are in their rows, since they would be behind a head or cover a count. Columns that were sliding
@@ -59,7 +59,7 @@ export const LAYERS = /** @type {const} */ ([
  * @property {import('./paused-messages.js').PausedMessages} [pausedMessages] while the reader has paused
  * @property {boolean} [isFreezeFrame] whether the picture is frozen, and not on its way to the next event
  * @property {Map<string, import('./shapes.js').Tick>} [ticks] marks on the nodes that a question offers
- * @property {(text: string) => string} [translate] the words in the picture
+ * @property {string} [tag] of the reader's language; English by default
  */
 /** @typedef {Drawing & import('./animation.js').Look} PictureOptions */
 

@@ -22,7 +22,7 @@ const isSamePointer = (a, b) =>
 export const hasPointer = ({ pointers = [] }, pointer) => pointers.some((each) => isSamePointer(each, pointer));
 
 /**
- * The nodes that hold a copy of an entry, and their number in English: `on 3 of 5 servers`.
+ * The nodes that hold a copy of an entry, and how many could.
  *
  * @param {FramePointer} pointer of the kind `copies`
  * @param {Frame} origin the first frame with this pointer. It says which entry is meant, even if that is replaced
@@ -43,10 +43,9 @@ export function findCopies({ nodes: [owner], first: index = 0 }, origin, nodes) 
   const peers = isAcceptor(source) ? nodes.filter(isAcceptor) : nodes;
   const candidates = peers.filter((node) => !node.isOutside || holds(node));
   const holders = candidates.filter(holds).map(({ id }) => id);
-  return {
-    holders,
-    tally: `on ${holders.length} of ${candidates.length} ${isAcceptor(source) ? 'acceptors' : 'servers'}`,
-  };
+  /** @type {'acceptors' | 'servers'} */
+  const among = isAcceptor(source) ? 'acceptors' : 'servers';
+  return { holders, tally: { among, count: holders.length, total: candidates.length } };
 }
 
 /**

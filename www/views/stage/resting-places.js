@@ -46,7 +46,7 @@ const HALF_CROWN_WIDTH = 5;
 /**
  * The last result for each layout, since every picture of a scene needs the same one.
  *
- * @type {WeakMap<object, { animation: object, epochWord: string, places: RestingPlaces }>}
+ * @type {WeakMap<object, { animation: object, epochWord: string, tag?: string, places: RestingPlaces }>}
  */
 const cache = new WeakMap();
 
@@ -58,9 +58,9 @@ const cache = new WeakMap();
  * @returns {RestingPlaces}
  */
 export function restingPlaces({ animation, sceneLayout, options }) {
-  const { epochWord } = options;
+  const { epochWord, tag } = options;
   const cached = cache.get(sceneLayout);
-  if (cached?.animation === animation && cached.epochWord === epochWord) return cached.places;
+  if (cached?.animation === animation && cached.epochWord === epochWord && cached.tag === tag) return cached.places;
 
   // These canvases serve only to measure, and are never shown.
   const start = new Canvas(animation, animation.startTime, sceneLayout, options);
@@ -74,7 +74,7 @@ export function restingPlaces({ animation, sceneLayout, options }) {
     const { share } = flight;
     if (share && share !== place.share) places.atStart.set(flight, { share, isSmall: false });
   }
-  cache.set(sceneLayout, { animation, epochWord, places });
+  cache.set(sceneLayout, { animation, epochWord, tag, places });
   return places;
 }
 

@@ -93,7 +93,7 @@ export class ScenePlayer {
   constructor(host, handlers, signal, { language, onChange, onRest, onFrame, isFollowed = () => false, pacing }) {
     this.#host = host;
     this.#stage = new Stage(host, handlers, signal);
-    this.#stage.translate = language.translate;
+    this.#stage.tag = language.tag;
     this.#language = language;
     this.#signal = signal;
     this.#onChange = onChange;

@@ -3,7 +3,10 @@
 // It loads after the first scene is visible.
 
 import { html, render } from 'lit-html';
+import { localName } from '../../core/model/names.js';
 import { findPartitions } from '../../core/model/partitions.js';
+import { joinItems } from '../../core/model/punctuation.js';
+import { commitWord, roleName } from '../../core/model/protocol-words.js';
 import { animate } from './animation.js';
 import { withCountKinds } from './counts.js';
 import { commitIndexOf, shownVote } from './knowledge.js';
@@ -11,9 +14,10 @@ import { findCopies, hasPointer } from './pointers.js';
 import { ROLE_MARK } from './role-marks.js';
 import { newPairs } from './store-changes.js';
 import { pairText } from './store-shapes.js';
-import { tableTexts } from './texts.js';
+import { tableTexts } from './texts/table.js';
 import { shareLeft } from './timers.js';
 import { frameEvidence, hidesVerdicts } from './verdicts.js';
+import { answerText, entryText, epochTexts, textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -27,8 +31,7 @@ const MAX_PAIRS = 12;
 
 /** Words the parts of a frame in the reader's language. */
 class Describer {
-  #epochWord;
-  #translate;
+  #pen;
   #commitWords;
   words;
 
@@ -37,11 +40,30 @@ class Describer {
    * @param {Frame['commitWords']} commitWords
    * @param {Language} language
    */
-  constructor(epochWord, commitWords, { tag, translate }) {
+  constructor(epochWord, commitWords, { tag }) {
     this.#commitWords = commitWords;
-    this.#epochWord = translate(epochWord);
-    this.#translate = translate;
+    this.#pen = { epochWord, tag };
     this.words = tableTexts(tag);
+  }
+
+  /** @param {string[]} items of which the empty ones are left out */
+  #joinItems(items) {
+    return joinItems(items.filter(Boolean), this.#pen.tag);
+  }
+
+  /** @param {string[]} clauses */
+  #joinClauses(clauses) {
+    return clauses.length === 0 ? '' : clauses.reduce((first, second) => this.words.clauses({ first, second }));
+  }
+
+  /** @param {string} name of a node */
+  nameOf(name) {
+    return localName(name, this.#pen.tag);
+  }
+
+  /** @param {FrameNode['epoch']} epoch */
+  #epochText(epoch) {
+    return epochTexts(epoch, this.#pen)[0] ?? '';
   }
 
   /**
@@ -49,20 +71,27 @@ class Describer {
    *
    * @param {FrameNode} node
    */
-  stateOf({ role: name, isUp, isPaused, epoch, counts, mark, isOutside, configuration, vote, repair }) {
+  stateOf({ role, isUp, isPaused, epoch, counts, mark, isOutside, configuration, vote, repair }) {
     const { words } = this;
-    const role = this.#translate(name);
-    const parts = [isUp ? role : words.crashed];
+    const parts = [isUp ? roleName(role, this.#pen.tag) : words.crashed];
     if (isUp && isPaused) parts.push(words.paused);
     // The role of an absent node says already that it is no member.
     if (isOutside && mark !== 'absent') parts.push(words.outside);
-    if (epoch) parts.push(`${this.#epochWord} ${epoch.text}`);
-    if (vote) parts.push(words.voted(vote));
-    if (repair) parts.push(words.nextIndex(repair.leader, repair.next));
-    if (configuration?.length) parts.push(words.configuration(configuration));
+    parts.push(this.#epochText(epoch));
+    if (vote) parts.push(words.voted({ candidate: vote }));
+    if (repair) parts.push(words.nextIndex({ leader: repair.leader, index: repair.next }));
+    if (configuration?.length) parts.push(this.#describeConfiguration(configuration));
     // Two counts get sentences of their own; see `#describeJointCounts`.
     if (counts.length === 1) parts.push(this.#describeCount(counts[0], mark));
-    return parts.filter(Boolean).join(', ');
+    return this.#joinItems(parts);
+  }
+
+  /** @param {import('./frame.js').Configuration} configuration */
+  #describeConfiguration(configuration) {
+    const groups = configuration.map(({ voters, needed }) =>
+      needed ? this.words.quorum({ voters: voters.join(' '), needed }) : voters.join(' '),
+    );
+    return this.words.configuration({ groups: groups.join(' → ') });
   }
 
   /**
@@ -74,8 +103,9 @@ class Describer {
    */
   #describeCount({ voters, granted, needed, isCopies }, mark) {
     const { words } = this;
-    if (needed !== undefined) return mark === ROLE_MARK.candidate ? words.votes(granted.length, needed) : '';
-    return (isCopies ? words.copiesOf : words.votesOf)(granted.length, voters.length);
+    const numbers = { granted: granted.length, voters: voters.length, needed };
+    if (needed !== undefined) return mark === ROLE_MARK.candidate ? words.votes(numbers) : '';
+    return (isCopies ? words.copiesOf : words.votesOf)(numbers);
   }
 
   /**
@@ -85,12 +115,11 @@ class Describer {
    */
   entryText({ index, text, epoch, isCommitted, isRefused, retry }) {
     const { words } = this;
-    const parts = [`${index}: ${text}`];
-    if (epoch.text) parts.push(`${this.#epochWord} ${epoch.text}`);
+    const parts = [`${index}: ${entryText(text, this.#pen)}`, this.#epochText(epoch)];
     if (isCommitted !== undefined) parts.push(this.#commitWord(isCommitted ? 'committed' : 'uncommitted'));
     if (isRefused) parts.push(words.refused);
     if (retry) parts.push(this.#describeRetry(retry));
-    return parts.filter(Boolean).join(', ');
+    return this.#joinItems(parts);
   }
 
   /**
@@ -99,7 +128,7 @@ class Describer {
    * @param {keyof import('./frame.js').CommitWords} name
    */
   #commitWord(name) {
-    return this.#commitWords ? this.#translate(this.#commitWords[name]) : '';
+    return this.#commitWords ? commitWord(this.#commitWords[name], this.#pen.tag) : '';
   }
 
   /** The heading of the column for `commitIndexText`. */
@@ -117,7 +146,7 @@ class Describer {
     if (!index) return this.words.none;
     const { known, committedInLog } = index;
     return known < committedInLog
-      ? this.words.behind(known, committedInLog, this.#commitWord('committed'))
+      ? this.words.behind({ known, held: committedInLog, committed: this.#commitWord('committed') })
       : String(known);
   }
 
@@ -130,27 +159,32 @@ class Describer {
   describePointers({ pointers = [], nodes }, frames) {
     const { pointing } = this.words;
     const namesOf = (/** @type {string[]} */ ids) =>
-      ids.map((id) => nodes.find((node) => node.id === id)?.name ?? id).join(', ');
+      this.#joinItems(ids.map((id) => this.nameOf(nodes.find((node) => node.id === id)?.name ?? id)));
     return pointers.flatMap((pointer) => {
       const { kind, first = 0, last = first, indexes = {} } = pointer;
       const names = namesOf(pointer.nodes);
       switch (kind) {
         case 'entries':
-          return pointing.entries(first, last, names);
+          return (first === last ? pointing.entry : pointing.entries)({ first, last, names });
         case 'copies': {
           const origin = frames.find((frame) => hasPointer(frame, pointer)) ?? frames[0];
           const { holders, tally } = findCopies(pointer, origin, nodes);
-          return holders.length > 0 ? pointing.copies(first, this.#translate(tally), namesOf(holders)) : [];
+          if (holders.length === 0) return [];
+          const tallyText = textsOf(this.#pen).holders[tally.among](tally);
+          return pointing.copies({ index: first, tally: tallyText, names: namesOf(holders) });
         }
         case 'servers':
-          return pointing.servers(names);
+          return pointing.servers({ names });
         case 'stores':
-          return pointing.stores(names);
+          return pointing.stores({ names });
         case 'commitIndex':
-          return pointing.commitIndex(this.commitHeading, names);
-        default:
+          return pointing.commitIndex({ word: this.commitHeading, names });
+        default: {
           // nextIndex or matchIndex. There are none if the node has stopped leading since the scene pointed at it.
-          return Object.keys(indexes).length > 0 ? pointing.indexes(kind, names, Object.entries(indexes)) : [];
+          const items = Object.entries(indexes).map(([follower, index]) => pointing.index({ follower, index }));
+          if (items.length === 0) return [];
+          return pointing.indexes({ word: kind, leader: names, indexes: this.#joinItems(items) });
+        }
       }
     });
   }
@@ -158,8 +192,8 @@ class Describer {
   /** @param {NonNullable<Entry['retry']>} retry */
   #describeRetry({ first, isSkipped }) {
     const { words } = this;
-    if (isSkipped === undefined) return words.retry(first);
-    return isSkipped ? words.skipped(first) : words.repeated(first);
+    if (isSkipped === undefined) return words.retry({ first });
+    return isSkipped ? words.skipped({ first }) : words.repeated({ first });
   }
 
   /**
@@ -171,13 +205,14 @@ class Describer {
     const { snapshot, incoming, entries, first, last } = node;
     const { words } = this;
     const parts = [];
-    if (snapshot) parts.push(`${words.snapshot(snapshot.text)}, ${this.#epochWord} ${snapshot.epoch.text}`);
+    if (snapshot)
+      parts.push(this.#joinItems([words.snapshot({ range: snapshot.text }), this.#epochText(snapshot.epoch)]));
     // A frame has only the newest entries of the cluster, and so none of a node that is far behind.
     const lastOmitted = entries.length > 0 ? entries[0].index - 1 : last;
-    if (lastOmitted >= first) parts.push(words.earlier(lastOmitted));
+    if (lastOmitted >= first) parts.push(words.earlier({ index: lastOmitted }));
     for (const entry of entries) parts.push(this.entryText(entry));
-    if (incoming) parts.push(words.incoming(incoming.percent));
-    return parts.join('; ') || words.empty;
+    if (incoming) parts.push(words.incoming({ percent: incoming.percent }));
+    return this.#joinClauses(parts) || words.empty;
   }
 
   /**
@@ -203,8 +238,8 @@ class Describer {
   #listPairs(pairs, omitted = 0) {
     const texts = pairs.slice(0, MAX_PAIRS).map(pairText);
     const rest = pairs.length + omitted - texts.length;
-    if (rest > 0) texts.push(this.words.more(rest));
-    return texts.join(', ');
+    if (rest > 0) texts.push(this.words.more({ count: rest }));
+    return this.#joinItems(texts);
   }
 
   /**
@@ -233,11 +268,13 @@ class Describer {
     const partitions = findPartitions(ids, new Set(cuts));
     const isSplit = partitions.length > 1;
     const groups = isSplit ? partitions : [ids];
-    const sentences = isSplit ? [this.words.split(partitions)] : [];
+    const sentences = isSplit
+      ? [this.words.split({ groups: groups.map((group) => this.#joinItems(group)).join(' | ') })]
+      : [];
     for (const cut of cuts) {
       const [from, to] = cut.split('->');
       const isInsideGroup = groups.some((group) => group.includes(from) && group.includes(to));
-      if (isInsideGroup) sentences.push(this.words.cut(from, to));
+      if (isInsideGroup) sentences.push(this.words.cut({ from, to }));
     }
     return sentences;
   }
@@ -251,9 +288,10 @@ class Describer {
     const sentences = [];
     for (const { name, counts } of nodes) {
       if (counts.length < 2) continue;
-      for (const [i, count] of counts.entries()) {
-        const isOld = i === 0;
-        sentences.push(this.words.group(name, isOld, count));
+      for (const [i, { voters, granted, needed }] of counts.entries()) {
+        const message = needed === undefined ? this.words.group : this.words.groupWithQuorum;
+        const group = { isOld: i === 0, voters: voters.join(' '), granted: granted.length, needed };
+        sentences.push(message({ ...group, name: this.nameOf(name) }));
       }
     }
     return sentences;
@@ -272,17 +310,16 @@ class Describer {
     for (const [i, { id, request, wanted, answer, failure, read }] of end.clients.entries()) {
       const hasOldAnswer = answer !== undefined && answer === start.clients[i]?.answer && !keptAnswers.includes(id);
       if (request === undefined || hasOldAnswer) continue;
-      const number = id.slice(1);
+      const client = id.slice(1);
       if (wanted !== undefined) {
-        sentences.push(words.reads(number, wanted));
+        sentences.push(words.reads({ client, key: wanted }));
       } else if (answer === undefined) {
-        sentences.push(words.waits(number, request));
+        sentences.push(words.waits({ client, request }));
       } else {
-        const translated = failure ? answer.replace(failure, this.#translate(failure)) : answer;
-        sentences.push(words.answered(number, translated));
+        sentences.push(words.answered({ client, answer: answerText({ answer, failure }, this.#pen) }));
       }
       const source = end.nodes.find((node) => node.id === read?.node);
-      if (source?.store) sentences.push(words.readFrom(source.name));
+      if (source?.store) sentences.push(words.readFrom({ name: this.nameOf(source.name) }));
     }
     return sentences;
   }
@@ -298,7 +335,7 @@ class Describer {
       return { id, percent };
     });
     if (timers.every(({ percent }) => percent === 100)) return [];
-    return [this.words.timers(timers.map(({ id, percent }) => `${id} ${percent}%`).join(', '))];
+    return [this.words.timers({ timers: this.#joinItems(timers.map(({ id, percent }) => `${id} ${percent}%`)) })];
   }
 
   /**
@@ -312,25 +349,26 @@ class Describer {
     if (!before) return words.newNode;
     const changes = [];
     const oldState = this.stateOf(before);
-    if (oldState !== this.stateOf(after)) changes.push(words.was(oldState));
+    if (oldState !== this.stateOf(after)) changes.push(words.was({ state: oldState }));
     const { snapshot } = after;
-    if (snapshot && snapshot.text !== before.snapshot?.text) changes.push(words.snapshot(snapshot.text));
+    if (snapshot && snapshot.text !== before.snapshot?.text) changes.push(words.snapshot({ range: snapshot.text }));
 
     const keyOf = (/** @type {Entry} */ { index, digest }) => `${index} ${digest}`;
+    const valuesOf = (/** @type {Entry} */ { index, text }) => ({ index, text: entryText(text, this.#pen) });
     const oldEntries = new Map(before.entries.map((entry) => [keyOf(entry), entry]));
     const newKeys = new Set(after.entries.map(keyOf));
     for (const entry of before.entries) {
       const isInSnapshot = entry.index < after.first;
-      if (!isInSnapshot && !newKeys.has(keyOf(entry))) changes.push(words.removed(entry.index, entry.text));
+      if (!isInSnapshot && !newKeys.has(keyOf(entry))) changes.push(words.removed(valuesOf(entry)));
     }
     for (const entry of after.entries) {
       const old = oldEntries.get(keyOf(entry));
-      if (!old) changes.push(words.added(entry.index, entry.text));
+      if (!old) changes.push(words.added(valuesOf(entry)));
       else if (entry.isCommitted && !old.isCommitted)
-        changes.push(words.nowCommitted(entry.index, entry.text, this.#commitWord('committed')));
+        changes.push(words.nowCommitted({ ...valuesOf(entry), committed: this.#commitWord('committed') }));
     }
     if (after.isUp && before.store && after.store) changes.push(...this.#storeChanges(before.store, after.store));
-    return changes.join('; ') || words.nothing;
+    return this.#joinClauses(changes) || words.nothing;
   }
 
   /**
@@ -344,8 +382,8 @@ class Describer {
     const deleted = before.filter(({ key }) => !keys.has(key));
     const applied = newPairs(before, after);
     const changes = [];
-    if (applied.length > 0) changes.push(this.words.applied(this.#listPairs(applied)));
-    if (deleted.length > 0) changes.push(this.words.deleted(this.#listPairs(deleted)));
+    if (applied.length > 0) changes.push(this.words.applied({ pairs: this.#listPairs(applied) }));
+    if (deleted.length > 0) changes.push(this.words.deleted({ pairs: this.#listPairs(deleted) }));
     return changes;
   }
 }
@@ -394,7 +432,12 @@ export function describeScene(frames, epochWord, language, { hidden = 'nothing',
   if (hasStores) headings.push(words.store);
   const rows = end.nodes.map((node) => {
     const before = start.nodes.find(({ id }) => id === node.id);
-    const cells = [node.name, describer.stateOf(node), describer.logOf(node), describer.changesOf(before, node)];
+    const cells = [
+      describer.nameOf(node.name),
+      describer.stateOf(node),
+      describer.logOf(node),
+      describer.changesOf(before, node),
+    ];
     if (hasCommitIndexes) cells.push(describer.commitIndexText(node));
     if (hasStores) cells.push(describer.storeOf(node));
     return cells;

@@ -1,7 +1,7 @@
 // The caption of a scene as SVG text, which does not break lines by itself.
 
 import { oneLine } from '../../core/model/control-characters.js';
-import { fitSize, round, textWidth } from './text.js';
+import { fitSize, round, splitAtBreaks, textWidth } from './text.js';
 
 /** @typedef {import('./text.js').Shape} Shape */
 
@@ -19,15 +19,16 @@ const LINE_SPACING = 1.16;
 const BASELINE = 0.35;
 
 /**
- * Breaks a text at the space that is nearest to its middle. A text without a space stays one line.
+ * Breaks a text as near to its middle as possible. A single word stays one line.
  *
  * @param {string} text
  */
 function halve(text) {
-  const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
+  const pieces = splitAtBreaks(text);
+  const breaks = pieces.map((_, count) => pieces.slice(0, count).join('').length);
   const middle = text.length / 2;
-  const at = spaces.reduce((best, each) => (Math.abs(each - middle) < Math.abs(best - middle) ? each : best), 0);
-  return at === 0 ? [text] : [text.slice(0, at), text.slice(at + 1)];
+  const at = breaks.reduce((best, each) => (Math.abs(each - middle) < Math.abs(best - middle) ? each : best), 0);
+  return at === 0 ? [text] : [text.slice(0, at), text.slice(at).trimStart()];
 }
 
 /**

@@ -6,10 +6,12 @@
 // verdicts are hidden, a thin gray outline says neither. Lengths are in units (see layout.js); the group of a mark
 // scales them to pixels.
 
-import { shortName } from '../../core/model/names.js';
+import { localName, shortName } from '../../core/model/names.js';
+import { roleName } from '../../core/model/protocol-words.js';
 import { isFull } from './counts.js';
 import { ROLE_MARK } from './role-marks.js';
-import { BASELINE, epochTexts, label, localize, round, smallFontSize } from './text.js';
+import { BASELINE, label, round, smallFontSize } from './text.js';
+import { epochTexts, textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
 /** @typedef {import('./frame.js').Count} Count */
@@ -31,13 +33,6 @@ const DISC_SPACING = 3.9;
 const SQUARE_SHARE = 0.9;
 /** A row with the name of a group of voters and its discs is no wider than this. */
 const MAX_GROUP_WIDTH = 26;
-
-/** States that have a shorter word, which is easier to read than an abbreviation. */
-const SHORT_STATES = new Map([
-  ['crashed', 'down'],
-  // Its head has a pause sign.
-  ['paused', ''],
-]);
 
 /** The share of a column's width that the role and the counts below a head may take. */
 export const STATUS_SHARE = 0.96;
@@ -112,8 +107,9 @@ function drawNameAndEpoch(name, epoch, r, pen) {
   const epochShapes = label('epoch', [...epochTexts(epoch, pen), ''], { y: epochY, width: 2.12 * halfChord }, pen);
   // The name moves up to make room for the epoch.
   const nameY = epochShapes.length > 0 ? -0.3 - BASELINE * small : 0;
+  const ownName = localName(name, pen.tag ?? 'en');
   return [
-    ...label('name', [name, shortName(name)], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen),
+    ...label('name', [ownName, shortName(ownName)], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen),
     ...epochShapes,
   ];
 }
@@ -191,8 +187,9 @@ function followerStatusTexts({ vote, peerIndex }, pen) {
   if (peerIndex?.name === 'nextIndex')
     return [`nextIndex ${peerIndex.index}`, `next ${peerIndex.index}`, `▸${peerIndex.index}`];
   if (peerIndex) return [`matchIndex ${peerIndex.index}`, `match ${peerIndex.index}`, `=${peerIndex.index}`];
-  if (vote) return [localize(pen, `voted ${vote}`), localize(pen, `for ${vote}`), `✓${vote}`];
-  return [];
+  if (!vote) return [];
+  const { voted, votedShort } = textsOf(pen).status;
+  return [voted({ candidate: vote }), votedShort({ candidate: vote }), `✓${vote}`];
 }
 
 /**
@@ -208,15 +205,13 @@ export function drawRole({ isUp, isPaused, role, mark, isDeposed, vote, peerInde
   const statusTexts = isRunningFollower ? followerStatusTexts({ vote, peerIndex }, pen) : [];
   if (statusTexts.length > 0) return label('role news', [...statusTexts, ''], place, pen);
 
-  let state = role;
-  if (!isUp) state = 'crashed';
-  else if (isPaused) state = 'paused';
-  const word = localize(pen, state);
-  // A follower's role is left out where it does not fit. Any other state is worth an abbreviation.
-  const shortWord = SHORT_STATES.get(state);
-  const shortWords = shortWord === undefined ? abbreviations(word) : [localize(pen, shortWord)];
-  const texts = [word, ...(isRunningFollower ? [] : shortWords), ''];
-  const leadsOrCampaigns = isUp && (mark === ROLE_MARK.leader || mark === ROLE_MARK.candidate) && !isDeposed;
+  const { status } = textsOf(pen);
+  if (!isUp) return label('role', [status.crashed, status.crashedShort, ''], place, pen);
+
+  const word = isPaused ? status.paused : roleName(role, pen.tag ?? 'en');
+  // A paused head has a pause sign, and a follower needs no word. Any other role is worth an abbreviation.
+  const texts = [word, ...(isPaused || isRunningFollower ? [] : abbreviations(word)), ''];
+  const leadsOrCampaigns = (mark === ROLE_MARK.leader || mark === ROLE_MARK.candidate) && !isDeposed;
   return label(leadsOrCampaigns ? 'role strong' : 'role', texts, place, pen);
 }
 
@@ -292,16 +287,8 @@ export function drawCount(count, y, width, x = 0) {
   });
 }
 
-/**
- * `1 vote`, `3 copies`
- *
- * @param {number} number
- * @param {Count} count
- */
-function amountOf(number, { isCopies }) {
-  const [one, many] = isCopies ? ['copy', 'copies'] : ['vote', 'votes'];
-  return `${number} ${number === 1 ? one : many}`;
-}
+/** @type {(count: Count, pen: Pen) => ReturnType<typeof textsOf>['votes']} */
+const countWords = ({ isCopies }, pen) => textsOf(pen)[isCopies ? 'copies' : 'votes'];
 
 /**
  * `2 of 5 votes`, from long to short.
@@ -310,9 +297,9 @@ function amountOf(number, { isCopies }) {
  * @param {Pen} pen
  */
 function tallyTexts(count, pen) {
-  const { granted, voters } = count;
-  const inWords = [`${granted.length} of ${amountOf(voters.length, count)}`, `${granted.length} of ${voters.length}`];
-  return [...inWords.map((text) => localize(pen, text)), `${granted.length}/${voters.length}`, ''];
+  const numbers = { count: count.granted.length, total: count.voters.length };
+  const inWords = [countWords(count, pen).tally(numbers), textsOf(pen).tallyShort(numbers)];
+  return [...inWords, `${numbers.count}/${numbers.total}`, ''];
 }
 
 /**
@@ -325,17 +312,14 @@ function tallyTexts(count, pen) {
 function countTexts(count, pen) {
   const { granted, needed } = count;
   if (needed === undefined) return tallyTexts(count, pen);
-  if (isFull(count)) return [`${localize(pen, amountOf(granted.length, count))} ✓`, `${granted.length} ✓`, '✓'];
+  const { has, needs } = countWords(count, pen);
+  if (isFull(count)) return [`${has({ count: granted.length })} ✓`, `${granted.length} ✓`, '✓'];
   // Without the word "needs", any number reads as what the node has. So the shortest wordings say just that.
-  return [
-    localize(pen, `needs ${amountOf(needed, count)}`),
-    localize(pen, `needs ${needed}`),
-    ...tallyTexts(count, pen),
-  ];
+  return [needs({ count: needed }), textsOf(pen).needsShort({ count: needed }), ...tallyTexts(count, pen)];
 }
 
 /** The names of the two groups of voters during a membership change, in the order of a node's counts. */
-export const VOTER_GROUPS = ['old', 'new'];
+export const VOTER_GROUPS = /** @type {const} */ (['old', 'new']);
 
 /**
  * What a node counts, below its role: a row of discs with the number that it needs, or a named row for each group of
@@ -360,9 +344,9 @@ export function drawCounts(counts, width, pen, textWidth = width) {
   const nameWidth = Math.min(2.4 * small, rowWidth / 2);
   return counts.flatMap((count, row) => {
     const y = countY(row, counts.length, pen);
-    const name = localize(pen, VOTER_GROUPS[row]);
+    const { short, initial } = textsOf(pen).voters[VOTER_GROUPS[row]];
     return [
-      ...label('needs', [name, name.charAt(0)], { x: (nameWidth - rowWidth) / 2, y, width: nameWidth }, pen),
+      ...label('needs', [short, initial], { x: (nameWidth - rowWidth) / 2, y, width: nameWidth }, pen),
       ...drawCount(count, y, rowWidth - nameWidth, nameWidth / 2),
     ];
   });
@@ -392,7 +376,7 @@ function bandClass(count) {
  * One group of voters as a band across their columns. It turns solid when the group has its majority.
  *
  * @param {Count} count
- * @param {string} name of the group
+ * @param {(typeof VOTER_GROUPS)[number]} name of the group
  * @param {{ id: string, x: number }[]} columns of all nodes, from left to right
  * @param {Pen} pen
  * @returns {Shape[]}
@@ -428,9 +412,8 @@ export function drawBand(count, name, columns, pen) {
     x: (xs[i] + xs[i + 1]) / 2,
     width: xs[i + 1] - xs[i] - 2 * r - 0.8,
   });
-  const word = localize(pen, name);
-  const names = [localize(pen, `${name} voters`), word, word.charAt(0)];
-  if (xs.length > 1) shapes.push(...label('needs', names, gapAfter(0), pen));
+  const { long, short, initial } = textsOf(pen).voters[name];
+  if (xs.length > 1) shapes.push(...label('needs', [long, short, initial], gapAfter(0), pen));
   if (xs.length > 2) shapes.push(...label('tally', tallyTexts(count, pen), gapAfter(1), pen));
   return shapes;
 }

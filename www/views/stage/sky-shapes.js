@@ -10,7 +10,6 @@ import { heightBelowClients } from './sky-obstacles.js';
 /**
  * @typedef {object} Drawings
  * @property {string} style of the canvas
- * @property {Canvas['pen']['translate']} translate
  * @property {boolean} isFlat
  * @property {Shape[]} [withText]
  * @property {Shape[]} [chip]
@@ -28,12 +27,11 @@ const cache = new WeakMap();
  */
 export function shapesOf(canvas, message, { isChip }) {
   const { animation, style, pen } = canvas;
-  const { translate } = pen;
   // If two lines cannot pass between the clients and the nodes' names, an entry uses one rather than hide its text.
   const isFlat = animation.clients.size > 0 && heightBelowClients(canvas) < flyingRowHeight(pen);
   let drawings = cache.get(message);
-  if (drawings?.style !== style || drawings.translate !== translate || drawings.isFlat !== isFlat) {
-    drawings = { style, translate, isFlat };
+  if (drawings?.style !== style || drawings.isFlat !== isFlat) {
+    drawings = { style, isFlat };
     cache.set(message, drawings);
   }
   const form = isChip ? 'chip' : 'withText';

@@ -95,8 +95,8 @@ export class Stage {
   look = {};
   /** The marks of a question on the nodes. @type {Map<string, import('./shapes.js').Tick>} */
   ticks = new Map();
-  /** Translates the words in the picture. */
-  translate = (/** @type {string} */ text) => text;
+  /** The tag of the reader's language. */
+  tag = 'en';
 
   /**
    * Adds the SVG element to the host, and redraws it whenever the host's size changes.
@@ -209,8 +209,8 @@ export class Stage {
    */
   evidenceLabel(thing) {
     const frame = this.#hidden === 'nothing' ? undefined : this.frame;
-    const label = frame && evidenceLabel(thing, frameEvidence(frame, this.#hidden), this.#epochWord);
-    return label && this.translate(label);
+    const pen = { epochWord: this.#epochWord, tag: this.tag };
+    return frame && evidenceLabel(thing, frameEvidence(frame, this.#hidden), pen);
   }
 
   /** Refreshes the accessible names of all marks. A name can change while its mark looks as before. */
@@ -264,12 +264,12 @@ export class Stage {
    * @returns {import('./picture.js').PictureOptions}
    */
   #pictureOptions() {
-    const { look, translate, ticks, pins, pausedMessages } = this;
+    const { look, tag, ticks, pins, pausedMessages } = this;
     const { isStill } = this.#drawOptions;
     return {
       ...look,
-      epochWord: translate(this.#epochWord),
-      translate,
+      epochWord: this.#epochWord,
+      tag,
       isStill,
       ticks,
       pins,

@@ -2,7 +2,8 @@
 // origin is the middle of its upper edge.
 
 import { ENTRY_CORNER } from './log-shapes.js';
-import { BASELINE, fit, label, localize, localizeWord, round, smallFontSize, textAt, textWidth } from './text.js';
+import { BASELINE, fit, label, round, smallFontSize, textAt, textWidth } from './text.js';
+import { textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').Pair} Pair */
 /** @typedef {import('./text.js').Shape} Shape */
@@ -150,11 +151,8 @@ function chooseLines(store, importantKeys, strip, pen) {
   if (!best) return undefined;
 
   const { lines, omitted } = best;
-  const notes = [
-    localize(pen, omitted === 1 ? '1 more key' : `${omitted} more keys`),
-    localize(pen, `${omitted} more`),
-    '…',
-  ];
+  const { moreKeys, moreKeysShort } = textsOf(pen).store;
+  const notes = [moreKeys({ count: omitted }), moreKeysShort({ count: omitted }), '…'];
   // The note may take the whole width: with dots alone, readers think that keys are lost.
   return [...lines, [{ text: fit(notes, size, strip.width, pen).text }]];
 }
@@ -208,10 +206,10 @@ export function drawStore(store, keys, strip, pen) {
     back,
     ...label('store-note', [...texts, ''], { y: height / 2, width }, pen),
   ];
-  if (store.size === 0) return withNote([localizeWord(pen, 'empty')]);
+  if (store.size === 0) return withNote([textsOf(pen).store.empty]);
 
   const lines = chooseLines(store, keys.important, strip, pen);
-  if (!lines) return withNote([localize(pen, store.size === 1 ? '1 key' : `${store.size} keys`), '…']);
+  if (!lines) return withNote([textsOf(pen).store.keys({ count: store.size }), '…']);
 
   const size = Math.min(smallFontSize(pen), ...lines.map((words) => width / lineWidth(words, 1)));
   const texts = lines.flatMap((words, at) => {

@@ -6,8 +6,8 @@
  * The text settings that all drawing functions share.
  *
  * @typedef {object} Pen
- * @property {string} epochWord `term` in Raft
- * @property {(text: string) => string} [translate]
+ * @property {string} epochWord as the protocol has it: `term` in Raft
+ * @property {string} [tag] of the reader's language; English by default
  * @property {number} [minFontSize] the size of the smallest text that can be read, in units
  * @property {number} [configurationHeight] see `Layout`
  */
@@ -38,6 +38,12 @@ export const textAt = (className, text, x, y, size) => [
   text,
 ];
 
+/** Letters that are not bold take at most this share of their estimated width. */
+export const REGULAR_WIDTH = 0.9;
+
+/** Chinese characters and their punctuation. */
+const FULL_WIDTH = /[\p{sc=Han}\u3000-\u303f\uff01-\uff60]/u;
+
 /**
  * The width of a letter as a share of the font size. These are the bold letters of DejaVu Sans Condensed, which are
  * wider than those of most system fonts.
@@ -46,6 +52,8 @@ const estimateWidth = (/** @type {string} */ letter) => {
   if (" ijlI.,:;'".includes(letter)) return 0.36;
   if ('frt()-'.includes(letter)) return 0.45;
   if (/[a-ln-vx-z\d_?"–äöüß]/.test(letter)) return 0.65;
+  // These fill a square even if they are not bold.
+  if (FULL_WIDTH.test(letter)) return 1 / REGULAR_WIDTH;
   return /[A-LN-VX-Z=+→✓✗]/.test(letter) ? 0.77 : 1;
 };
 
@@ -64,9 +72,6 @@ export function textWidth(text, size) {
   for (const letter of text) width += widthOf(letter);
   return width * size;
 }
-
-/** Letters that are not bold take at most this share of that width. */
-export const REGULAR_WIDTH = 0.9;
 
 /**
  * The largest size up to `size` at which a text fits.
@@ -126,8 +131,18 @@ export function label(className, texts, { x = 0, y = 0, size = SMALL_TEXT, width
   return found.text ? [textAt(className, found.text, x, y + BASELINE * found.size, found.size)] : [];
 }
 
+/** Chinese has no spaces. A line may end after any character, unless punctuation would then begin the next one. */
+const HAN_BREAK = /[\p{sc=Han}，。、：；？！）](?=[\p{sc=Han}（“\w])/gu;
+
 /**
- * Breaks a text into lines at its spaces. A word that is too long for a line is cut.
+ * Splits a text wherever a line may end. A space stays at the start of the next piece.
+ *
+ * @param {string} text
+ */
+export const splitAtBreaks = (text) => text.replace(HAN_BREAK, '$&\0').split(/\0|(?= )/);
+
+/**
+ * Breaks a text into lines. A word that is too long for a line is cut.
  *
  * @param {string} text
  * @param {number} size
@@ -136,10 +151,10 @@ export function label(className, texts, { x = 0, y = 0, size = SMALL_TEXT, width
 export function wrapText(text, size, width) {
   /** @type {string[]} */
   const lines = [];
-  for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
+  for (const word of splitAtBreaks(text)) {
+    const longer = `${lines.at(-1)}${word}`;
     if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
-    else lines.push(fit([word], size, width, { minFontSize: size }).text);
+    else lines.push(fit([word.trimStart()], size, width, { minFontSize: size }).text);
   }
   return lines;
 }
@@ -150,29 +165,3 @@ export function wrapText(text, size, width) {
  * @param {Pick<Pen, 'minFontSize'>} pen
  */
 export const smallFontSize = ({ minFontSize = 0 }) => Math.max(SMALL_TEXT, minFontSize);
-
-/**
- * A word of the picture in the reader's language.
- *
- * @param {Pen} pen
- * @param {string} text
- */
-export const localize = ({ translate }, text) => translate?.(text) ?? text;
-
-/**
- * Translates an everyday word. Its translation key has a prefix, or a user's caption such as "read" would be translated
- * too.
- *
- * @param {Pen} pen
- * @param {string} word
- */
-export const localizeWord = (pen, word) => localize(pen, `picture: ${word}`).replace('picture: ', '');
-
-/**
- * The wordings of an epoch: `term 2` and `t2`. None if there is no epoch.
- *
- * @param {{ text: string } | undefined} epoch
- * @param {Pen} pen
- */
-export const epochTexts = (epoch, { epochWord }) =>
-  epoch?.text ? [`${epochWord} ${epoch.text}`, `${epochWord.charAt(0)}${epoch.text}`] : [];

@@ -8,8 +8,12 @@
 //
 // A hidden verdict is a missing field, so whatever draws or words a scene cannot give it away by accident.
 
+import { localName } from '../../core/model/names.js';
+import { joinItems } from '../../core/model/punctuation.js';
+import { roleName } from '../../core/model/protocol-words.js';
 import { isFull } from './counts.js';
 import { ROLE_MARK } from './role-marks.js';
+import { entryText, epochTexts, textsOf } from './words.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./frame.js').Entry} Entry */
@@ -142,22 +146,27 @@ export function animationEvidence(animation, hidden) {
 }
 
 /**
- * The accessible name of a node or an entry, in English, without verdicts. Undefined for a message or a client, whose
+ * The accessible name of a node or an entry, without verdicts. Undefined for a message or a client, whose
  * usual names have none.
  *
  * @param {import('./stage.js').Thing} thing
  * @param {Frame} frame without verdicts
- * @param {string} epochWord `term` in Raft
+ * @param {import('./text.js').Pen} pen
  */
-export function evidenceLabel(thing, { nodes }, epochWord) {
+export function evidenceLabel(thing, { nodes }, pen) {
   if (thing.kind !== 'node' && thing.kind !== 'entry') return undefined;
   const node = nodes.find(({ id }) => id === thing.id);
   if (!node) return '';
 
-  /** @type {(name: string, detail: string | undefined, epoch: string | undefined) => string} */
-  const label = (name, detail, epoch) => [name, detail, epoch && `${epochWord} ${epoch}`].filter(Boolean).join(', ');
-  if (thing.kind === 'node') return label(node.name, node.isUp ? node.role : 'crashed', node.epoch?.text);
+  const { tag = 'en' } = pen;
+  const texts = textsOf(pen);
+  /** @type {(name: string, detail: string, epoch: { text: string } | undefined) => string} */
+  const label = (name, detail, epoch) => joinItems([name, detail, epochTexts(epoch, pen)[0]].filter(Boolean), tag);
+  if (thing.kind === 'node') {
+    return label(localName(node.name, tag), node.isUp ? roleName(node.role, tag) : texts.status.crashed, node.epoch);
+  }
 
   const entry = node.entries.find(({ index }) => index === thing.index);
-  return entry ? label(`${node.id}: entry ${entry.index}`, entry.text, entry.epoch?.text) : '';
+  if (!entry) return '';
+  return label(texts.entryOf({ server: node.id, index: entry.index }), entryText(entry.text, pen), entry.epoch);
 }

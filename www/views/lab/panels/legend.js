@@ -45,7 +45,7 @@ export class LegendPanel {
  * @param {import('../../../core/texts/languages.js').Language} [language] of the basic marks
  */
 export function drawLegend(host, { session: { vocabulary, view } }, { tag, translate } = ENGLISH) {
-  const basics = basicMarks(vocabulary, frameOf(view), translate);
+  const basics = basicMarks(vocabulary, frameOf(view), tag);
   const otherRoles = vocabulary.roles.filter((role) => !basics.some(({ name }) => name === translate(role.name)));
   const entry = (/** @type {unknown} */ term, /** @type {string} */ meaning) =>
     html`<div>
