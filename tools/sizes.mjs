@@ -10,7 +10,7 @@ import { extname, join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { LECTURES } from '../www/core/model/lectures.js';
 import { FIRST_STORY } from '../www/views/story/recording.js';
-import { TRANSLATIONS } from './shared/languages.mjs';
+import { TRANSLATIONS, translationOf } from './shared/languages.mjs';
 import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
 
 /**
@@ -79,20 +79,6 @@ function printFiles(names) {
 }
 
 /**
- * The language whose words a script has, if it has nothing else.
- *
- * @param {string} name
- */
-function translationIn(name) {
-  if (!existsSync(join(folder, `${name}.map`))) return undefined;
-  /** @type {{ sources: string[] }} */
-  const { sources } = JSON.parse(readFileSync(join(folder, `${name}.map`), 'utf8'));
-  return TRANSLATIONS.find(
-    (tag) => sources.length > 0 && sources.every((path) => new RegExp(`[/-]${tag}[/.]`).test(path)),
-  );
-}
-
-/**
  * A phone loads one translation, so a further language must not count. Neither do former sentences, which only a room
  * with the stories of an earlier release loads.
  *
@@ -104,12 +90,12 @@ function inLanguage(files, tag) {
   const texts = readdirSync(join(folder, `room/stories-${tag}`)).map((name) => `room/stories-${tag}/${name}`);
   texts.sort((a, b) => sizeOf(b) - sizeOf(a));
   const isLecture = (/** @type {string} */ name) => Object.hasOwn(LECTURES, posix.basename(name, '.json'));
-  const [lecture] = texts.filter(isLecture);
+  const lectures = texts.filter(isLecture).slice(0, 1);
   const stories = texts.filter((name) => !isLecture(name)).slice(0, STORIES);
   const scripts = [...files].filter(
-    (name) => (translationIn(name) ?? tag) === tag && !name.startsWith('room/chunks/former-'),
+    (name) => (translationOf(name) ?? tag) === tag && !name.startsWith('room/chunks/former.'),
   );
-  return [...scripts, lecture, ...stories];
+  return [...scripts, ...lectures, ...stories];
 }
 
 /** @param {string} message */

@@ -17,7 +17,7 @@ import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { frontPage } from '../site/front-page.mjs';
 import { writeLanguageFiles } from './language-files.mjs';
 import { copyMinimal } from './minimal.mjs';
-import { COURSE_LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
+import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 import { makeManual } from '../manual/manual.mjs';
 import { writeSearchIndex } from '../search/search-index.mjs';
 import { writeOverviewPages } from '../site/overview-pages.mjs';
@@ -288,15 +288,11 @@ async function bundleRecordings(from, to) {
 async function bundleElement(from, to, wasm, options) {
   const shared = sharedOptions(to, { ...options, plugins: [ownStyles, ...(options.plugins ?? [])] });
   const view = join(from, 'shell/embed/view.js');
-  const recordedLanguages = await buildChunks({
-    ...shared,
-    entryPoints: TRANSLATIONS.map((tag) => join(from, `pkg/recorded-${tag}.js`)),
-  });
   // The chunks leave all URLs of other files to this script, whose header says why.
   const packageFiles = join(from, 'shell/embed/package-files.js');
   const withUrls = [packageFiles, join(from, 'core/session/create-worker.js')];
   const urlModules = new Map(withUrls.map((path) => [resolve(path), '../package-files.js']));
-  const plugins = [...(shared.plugins ?? []), separateFiles(recordedLanguages), separateFiles(urlModules)];
+  const plugins = [...(shared.plugins ?? []), separateFiles(urlModules)];
   const viewOptions = { ...shared, entryPoints: [view], splitting: true, plugins };
   const viewChunks = await buildChunks(await withFewChunks(viewOptions, view));
 

@@ -53,20 +53,6 @@ export const archives = { ${tags.map((tag) => `'${tag}': () => import('./archive
 `;
 
 /**
- * See www/shell/embed/recorded-language.js.
- *
- * @param {string} tag
- */
-const recordedModule = (tag) => `import { recordedLanguage } from '../shell/embed/recorded-language.js';
-import { labels } from '../core/texts/de/labels.js';
-export const load = recordedLanguage({ tag: '${tag}', labels });
-`;
-
-const recordedLoaders = `/** @type {Record<string, () => Promise<{ load: import('../shell/embed/recorded-language.js').LoadLanguage }>>} */
-export const recordedLanguages = { ${TRANSLATIONS.map((tag) => `'${tag}': () => import('./recorded-${tag}.js')`).join(', ')} };
-`;
-
-/**
  * index.html has the header, the hero section and the words of its recording in every language, and these rules show
  * one. A hero shows only once something follows it: if the browser painted a part of it while reading index.html, the
  * rest would shift that part.
@@ -86,8 +72,6 @@ export async function writeLanguageFiles(from) {
   const write = (name, text) => writeFile(join(from, 'pkg', name), text);
   await write('languages.js', `export const LANGUAGES = ${JSON.stringify(LANGUAGES)};\n`);
   await write('hero-languages.css', LANGUAGES.map(heroStyles).join(''));
-  await write('recorded-languages.js', recordedLoaders);
-  for (const tag of TRANSLATIONS) await write(`recorded-${tag}.js`, recordedModule(tag));
 
   const archived = [];
   for (const tag of TRANSLATIONS) if (await writeArchive(tag, write)) archived.push(tag);

@@ -11,10 +11,9 @@ import { SessionPlayer } from '../../www/core/session/session-player.js';
 import { Session } from '../../www/core/session/session.js';
 import { FIRST_ACTIONS } from '../../www/shell/front-page/first-actions.js';
 import { RUN, playActionScene, playRound } from '../../www/shell/front-page/run.js';
-import { textsOf } from '../../www/views/story/recorded-texts.js';
 import { ENGLISH, loadLanguage } from '../../www/core/texts/languages.js';
 import { pageNames } from '../../www/core/texts/names.js';
-import { TRANSLATIONS } from '../shared/languages.mjs';
+import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
 import { packRecording } from './pack-recording.mjs';
 import { openWasm, settingNames } from '../shared/simulation.mjs';
 import { listSourceFiles } from '../shared/source-files.mjs';
@@ -34,7 +33,7 @@ export async function recordStories(from) {
   const wasm = await openWasm(from);
   await rm(to, { recursive: true, force: true });
   await mkdir(to, { recursive: true });
-  for (const folder of ['steps', ...TRANSLATIONS]) await mkdir(join(to, folder));
+  for (const folder of LANGUAGES) await mkdir(join(to, folder));
   const languages = await Promise.all(TRANSLATIONS.map(loadLanguage));
   /** @type {string[]} */
   const names = [];
@@ -49,23 +48,14 @@ export async function recordStories(from) {
     const { recording, steps } = story;
     const name = file.replace('.toml', '');
     await writeFile(join(to, `${name}.json`), packRecording(recording));
-    await writeFile(join(to, 'steps', `${name}.steps.json`), JSON.stringify(steps));
-    for (const language of languages) {
-      const { tag, translate } = language;
-      // A recording cannot translate the word for a client.
-      const texts = textsOf(recording).map(([said, claims]) =>
-        claims ? pageNames(translate(said, claims), language) : translate(said),
-      );
-      await writeFile(join(to, tag, `${name}.${tag}.json`), JSON.stringify(texts));
+    for (const tag of LANGUAGES) {
+      await writeFile(join(to, tag, `${name}.steps.${tag}.json`), JSON.stringify(steps[tag]));
     }
-    // Each recording knows where its translations are, so that no figure loads a list of them all.
-    const translations = TRANSLATIONS.map((tag) => `'${tag}': () => import('./${tag}/${name}.${tag}.json')`);
-    await writeFile(
-      join(to, `${name}.js`),
-      `export { default } from './${name}.json';
-export const translations = { ${translations.join(', ')} };
-export const importSteps = () => import('./steps/${name}.steps.json');\n`,
-    );
+    for (const language of languages) {
+      const sentences = JSON.stringify(translateRecording(recording, language));
+      await writeFile(join(to, language.tag, `${name}.${language.tag}.json`), sentences);
+    }
+    await writeFile(join(to, `${name}.js`), recordingModule(name));
     names.push(name);
   }
   // A module for each recording: so every bundler can include them, and a figure loads only its own.
@@ -81,6 +71,45 @@ export const settingNames = ${JSON.stringify(settingNames(wasm.protocols()))};\n
   }
   await writeFile(join(to, 'front-page.js'), `export const recordings = {\n${entries.join('')}};\n`);
   return names.map((name) => join(to, `${name}.js`));
+}
+
+/**
+ * Each recording knows where its translations are, so that no figure loads a list of them all.
+ *
+ * @param {string} name of a story
+ */
+function recordingModule(name) {
+  /** @type {(tags: string[], stem: string) => string} */
+  const importers = (tags, stem) =>
+    tags.map((tag) => `'${tag}': () => import('./${tag}/${stem}.${tag}.json')`).join(', ');
+  return `export { default } from './${name}.json';
+export const translations = { ${importers(TRANSLATIONS, name)} };
+const steps = { ${importers(LANGUAGES, `${name}.steps`)} };
+export const importSteps = (/** @type {keyof typeof steps} */ tag) => steps[tag]();
+`;
+}
+
+/**
+ * All that a recording says, so that a figure needs nothing of what translates a live cluster.
+ *
+ * @param {Recording} recording
+ * @param {import('../../www/core/texts/languages.js').Language} language
+ * @returns {Record<string, string>} by the English text
+ */
+function translateRecording({ task, scenes }, language) {
+  const questions = scenes.flatMap(({ question }) => question ?? []);
+  const captions = scenes.map(({ sentence }) => sentence);
+  const written = [task, ...captions, ...questions.flatMap(({ text, because }) => [text, because])];
+
+  /** @type {Record<string, string>} */
+  const translations = {};
+  for (const text of written) if (text) translations[text] = language.translate(text);
+  for (const { choices, claims } of questions) {
+    for (const [at, { reason }] of choices.entries()) {
+      translations[reason] = pageNames(language.translate(reason, claims?.[at]), language);
+    }
+  }
+  return translations;
 }
 
 /** What the player needs of a scene that no script has told. */
@@ -127,7 +156,7 @@ export async function recordFrontPage(wasm, action) {
  * @param {Wasm} wasm
  * @param {string} text of a scenario
  * @param {import('../../www/core/texts/languages.js').Language[]} languages of the captions of single steps
- * @returns {Promise<{ recording: Recording, steps: RecordedSteps } | undefined>} nothing if it has no scenes
+ * @returns {Promise<{ recording: Recording, steps: Record<string, RecordedSteps> } | undefined>} nothing if it has no scenes
  */
 async function record(wasm, text, languages) {
   if (wasm.read_outline(text).scenes.length === 0) return undefined;
@@ -147,7 +176,7 @@ async function record(wasm, text, languages) {
   }
 
   const shownSteps = scenes.flatMap(({ frames }) => frames.slice(1).map(({ step }) => step));
-  /** @type {RecordedSteps} */
+  /** @type {Record<string, RecordedSteps>} */
   const steps = {};
   for (const language of languages) {
     steps[language.tag] = Object.fromEntries(shownSteps.map((step) => [step, story.stepCaptions(step, language)]));

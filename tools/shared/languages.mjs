@@ -11,4 +11,14 @@ export const TRANSLATIONS = readdirSync(LOCALES, { withFileTypes: true })
   .map(({ name }) => name)
   .sort();
 export const LANGUAGES = ['en', ...TRANSLATIONS];
+
+/**
+ * The translation that a built file belongs to, if any. Its tag is the name of a directory, as in `learn/de/`, or the
+ * end of the file's name, as in `front-de.json` and `chunks/lab.de-HASH.js`.
+ *
+ * @param {string} name relative to the built site
+ */
+export const translationOf = (name) =>
+  TRANSLATIONS.find((tag) => new RegExp(`[/-]${tag}(/|\\.js(on)?$)|\\.${tag}-\\w+\\.js$`).test(name));
+
 export const COURSE_LANGUAGES = ['en', 'de'];

@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
+import { translationOf } from '../shared/languages.mjs';
 import { listFiles } from '../shared/output-directory.mjs';
 import { TYPES } from '../shared/serve.mjs';
 
@@ -11,6 +12,7 @@ import { TYPES } from '../shared/serve.mjs';
 /**
  * @typedef {object} Download
  * @property {string[]} names of the files that one request delivers
+ * @property {string} [language] the translation whose readers need them. Without one, every visitor does.
  * @property {SiteFile} [pack] the file that contains them, if there are several
  */
 
@@ -92,10 +94,15 @@ function makePack(files) {
  */
 export function planDownloads(files) {
   const needed = files.filter(({ name }) => !STORED_ON_USE.test(name));
-  const singles = needed.filter((file) => !canBePacked(file)).map((file) => [file]);
-  const groups = [...singles, ...groupBySize(needed.filter(canBePacked))];
-  return groups.map((group) => ({
-    names: group.map(({ name }) => name),
-    pack: group.length > 1 ? makePack(group) : undefined,
-  }));
+  const byLanguage = Map.groupBy(needed, ({ name }) => translationOf(name));
+
+  return [...byLanguage].flatMap(([language, own]) => {
+    const singles = own.filter((file) => !canBePacked(file)).map((file) => [file]);
+    const groups = [...singles, ...groupBySize(own.filter(canBePacked))];
+    return groups.map((group) => ({
+      names: group.map(({ name }) => name),
+      language,
+      pack: group.length > 1 ? makePack(group) : undefined,
+    }));
+  });
 }

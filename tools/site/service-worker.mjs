@@ -80,7 +80,7 @@ export async function addServiceWorker(folder, patience = { answer: 3000, files:
   const lines = [
     // earlier-builds.mjs expects this list first.
     `self.files = ${JSON.stringify(Object.fromEntries(checksums), undefined, 1)};`,
-    `self.downloads = ${JSON.stringify(downloads.map(({ names, pack }) => ({ names, pack: pack?.name })))};`,
+    `self.downloads = ${JSON.stringify(downloads.map((download) => ({ ...download, pack: download.pack?.name })))};`,
     `self.patience = ${JSON.stringify(patience)};`,
     '',
     await readFile(join(SOURCES, 'service-worker.js'), 'utf8'),

@@ -82,15 +82,14 @@ function updateEntry(message, earlier) {
 /**
  * @param {Message[]} messages
  * @param {Entry[]} entries
- * @returns {{ updated: Entry[], outdated: Entry[] }} `outdated` are the translations whose English is gone
+ * @returns {Entry[]} one for each message
  */
 export function mergeEntries(messages, entries) {
   const current = new Set(messages.map(identityOf));
   const outdated = entries.filter((entry) => entry.translation !== '' && !current.has(identityOf(entry)));
   const byIdentity = new Map(entries.map((entry) => [identityOf(entry), entry]));
 
-  const updated = messages.map((message) =>
+  return messages.map((message) =>
     updateEntry(message, byIdentity.get(identityOf(message)) ?? findPredecessor(message, outdated)),
   );
-  return { updated, outdated };
 }

@@ -14,13 +14,10 @@ export const EXTRACTED_CATALOGS = readdirSync(join(import.meta.dirname, 'extract
   .filter((name) => /^\w[\w-]*\.mjs$/.test(name))
   .map((name) => name.replace('.mjs', ''));
 
-/**
- * @param {any} wasm the package of the workers
- * @param {string[]} catalogs
- */
-export async function writeTemplates(wasm, catalogs = EXTRACTED_CATALOGS) {
+/** @param {any} wasm the package of the workers */
+export async function writeTemplates(wasm) {
   mkdirSync(TEMPLATES, { recursive: true });
-  for (const catalog of catalogs) {
+  for (const catalog of EXTRACTED_CATALOGS) {
     /** @type {{ extract: Extractor }} */
     const { extract } = await import(`./extractors/${catalog}.mjs`);
     const path = join(TEMPLATES, `${catalog}.json`);

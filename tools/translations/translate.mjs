@@ -1,6 +1,7 @@
 // Creates or updates the PO files of a language, and reports what is missing or stale. `./build.sh translate` runs it.
 //
 //   node tools/translations/translate.mjs TAG [CATALOG...]
+import { TRANSLATIONS } from '../shared/languages.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 import { updateArchive } from './archive.mjs';
 import { findCatalogModules, readMessages } from './catalog-modules.mjs';
@@ -9,33 +10,86 @@ import { poName, readEntries, writeEntries } from './po-files.mjs';
 import { EXTRACTED_CATALOGS, readTemplate, writeTemplates } from './templates.mjs';
 import { isTranslated, readTranslations } from './translations.mjs';
 
-/** @import { Entry, Message } from './po-files.mjs' */
+/** @import { Message } from './po-files.mjs' */
+
+/** @typedef {{ name: string, translated: number, stale: number, missing: number }} Progress */
+
+/**
+ * @param {string} typed
+ * @returns {string} the tag in its standard spelling, as `pt-BR` is for `pt_br`
+ */
+function readTag(typed) {
+  const remedy = 'Use a BCP 47 language tag, such as fr, pt-BR or zh-Hant.';
+  const isWellFormed = /^[a-z]{2,3}([-_][a-z]{4})?([-_]([a-z]{2}|\d{3}))?$/i.test(typed);
+  const [tag] = isWellFormed ? Intl.PluralRules.supportedLocalesOf(typed.replaceAll('_', '-')) : [];
+  if (!tag) throw new Error(`"${typed}" is not a known language. ${remedy}`);
+  if (tag === 'en') throw new Error('English is the original, so it has no PO files. Edit it in the source.');
+
+  // `zh` and `zh-CN` are the existing `zh-Hans`, and a second directory would compete with that.
+  const maximized = (/** @type {string} */ own) => new Intl.Locale(own).maximize().baseName;
+  return TRANSLATIONS.find((own) => maximized(own) === maximized(tag)) ?? tag;
+}
 
 /**
  * @param {string} tag
  * @param {string} catalog
  * @param {Message[]} messages
+ * @returns {Progress}
  */
 function updateCatalog(tag, catalog, messages) {
-  const { updated } = mergeEntries(messages, readEntries(tag, catalog));
-  writeEntries(tag, catalog, updated);
-  const stale = updated.filter(({ flags }) => flags.includes('fuzzy')).length;
-  const translated = updated.filter(isTranslated).length;
-  console.log(
-    `${poName(tag, catalog)}: ${translated} translated, ${stale} stale, ${updated.length - translated - stale} missing`,
-  );
-  readTranslations(tag, catalog, messages);
+  const entries = mergeEntries(messages, readEntries(tag, catalog));
+  writeEntries(tag, catalog, entries);
+
+  const translated = entries.filter(isTranslated).length;
+  const missing = entries.filter(({ translation }) => translation === '').length;
+  return { name: poName(tag, catalog), translated, missing, stale: entries.length - translated - missing };
 }
 
-const [tag, ...chosen] = process.argv.slice(2);
-const modules = findCatalogModules();
-const catalogs = chosen.length > 0 ? chosen : [...modules.keys(), ...EXTRACTED_CATALOGS].sort();
-await writeTemplates(
-  await loadSimulation('www/pkg/fast/fast_bg.wasm'),
-  EXTRACTED_CATALOGS.filter((name) => [...catalogs, 'stories', 'generated'].includes(name)),
-);
-updateArchive(tag);
-for (const catalog of catalogs) {
-  const path = modules.get(catalog);
-  updateCatalog(tag, catalog, path ? await readMessages(catalog, path) : readTemplate(catalog));
+/** @param {Progress[]} rows */
+function printProgress(rows) {
+  const sum = (/** @type {'translated' | 'stale' | 'missing'} */ column) =>
+    rows.reduce((total, row) => total + row[column], 0);
+  const header = { name: '', translated: 'translated', stale: 'stale', missing: 'missing' };
+  const total = { name: 'all messages', translated: sum('translated'), stale: sum('stale'), missing: sum('missing') };
+
+  const width = Math.max(...[...rows, total].map(({ name }) => name.length));
+  for (const { name, translated, stale, missing } of [header, ...rows, total]) {
+    console.log([name.padEnd(width), ...[translated, stale, missing].map((cell) => `${cell}`.padStart(10))].join('  '));
+  }
 }
+
+/**
+ * @param {string} typedTag
+ * @param {string[]} chosen by default all catalogs
+ */
+async function main(typedTag, chosen) {
+  const tag = readTag(typedTag);
+  const modules = findCatalogModules();
+  const all = [...modules.keys(), ...EXTRACTED_CATALOGS].sort();
+  const unknown = chosen.find((name) => !all.includes(name));
+  if (unknown) throw new Error(`there is no catalog "${unknown}". Choose from: ${all.join(', ')}`);
+
+  await writeTemplates(await loadSimulation('www/pkg/fast/fast_bg.wasm'));
+  updateArchive(tag);
+
+  const rows = [];
+  const problems = [];
+  for (const catalog of chosen.length > 0 ? chosen : all) {
+    const path = modules.get(catalog);
+    const messages = path ? await readMessages(catalog, path) : readTemplate(catalog);
+    try {
+      rows.push(updateCatalog(tag, catalog, messages));
+      readTranslations(tag, catalog, messages);
+    } catch (error) {
+      problems.push(/** @type {Error} */ (error).message);
+    }
+  }
+
+  printProgress(rows);
+  if (problems.length > 0) throw new Error(`the build would fail until you correct this:\n${problems.join('\n')}`);
+}
+
+main(process.argv[2] ?? '', process.argv.slice(3)).catch((error) => {
+  console.error(`translate: ${error.message}`);
+  process.exitCode = 1;
+});

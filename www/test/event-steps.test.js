@@ -121,7 +121,7 @@ test('a press ends even if nothing can happen any more', async (t) => {
 test('a recording tells its events as the live story does', async (t) => {
   const read = (path) => JSON.parse(readFileSync(new URL(`../pkg/recordings/${path}.json`, import.meta.url)));
   for (const language of [ENGLISH, GERMAN]) {
-    const importSteps = async () => ({ default: read('steps/partition.steps') });
+    const importSteps = async (tag) => ({ default: read(`${tag}/partition.steps.${tag}`) });
     const scenes = new RecordedScenes(unpackRecording(read('partition')), importSteps);
     const recorded = await pressOften(await openPlayer(t, scenes, language), 20);
     assert.deepEqual(recorded, await pressOften(await openLive(t, textOf('partition'), language), 20));

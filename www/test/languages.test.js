@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
-import { readFile, readdir } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { Session } from '../core/session/session.js';
 import { recordings } from '../pkg/recordings/index.js';
 import { Scenes } from '../views/story/scenes.js';
-import { textsOf } from '../views/story/recorded-texts.js';
 import { reasonFor } from '../views/story/quiz.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { claims as stageClaims, faults, kinds } from '../core/texts/de/live.js';
@@ -29,9 +28,9 @@ test('so has every answer to a question', async () => {
 
 test('the recording of a story comes with the same German as a live cluster', async () => {
   const { translate } = await loadLanguage('de');
-  for (const file of await readdir('www/pkg/recordings/de')) {
-    const [recording, german] = await Promise.all([file.replace('.de', ''), `de/${file}`].map(readRecorded));
-    const own = new Map(textsOf(recording).map(([text], at) => [text, german[at]]));
+  for (const file of Object.keys(recordings)) {
+    const [recording, german] = await Promise.all([`${file}.json`, `de/${file}.de.json`].map(readRecorded));
+    const own = new Map(Object.entries(german));
     for (const { sentence, question } of recording.scenes) {
       assert.equal(own.get(sentence), translate(sentence));
       for (const at of question?.choices.keys() ?? [])

@@ -13,7 +13,7 @@ import { addServiceWorker } from '../../tools/site/service-worker.mjs';
 
 const SCOPE = 'https://raft.example/play/';
 const PICTURE = 'pictures/election-1.svg';
-const LESSONS = Array.from({ length: 40 }, (_, number) => [`learn/de/${number}.html`, `Ü${number}`.padEnd(40_000)]);
+const LESSONS = Array.from({ length: 40 }, (_, number) => [`learn/${number}.html`, `Ü${number}`.padEnd(40_000)]);
 const NEEDED = {
   'index.html': 'The app',
   'main.js': 'import("./chunks/lab-AAAAAAAA.js")',
@@ -22,7 +22,15 @@ const NEEDED = {
   'docs/pictures/election.3.svg': 'A part of the manual',
   ...Object.fromEntries(LESSONS),
 };
+const GERMAN = { 'chunks/lab.de-AAAAAAAA.js': 'Das Labor', 'front-de.json': '""', 'learn/de/1.html': 'Eins' };
+const CHINESE = {
+  'chunks/lab.zh-Hans-AAAAAAAA.js': '实验室',
+  'learn/zh-Hans/1.html': '一',
+  'search/zh-Hans.json': '[]',
+};
 const OTHERS = {
+  ...GERMAN,
+  ...CHINESE,
   [PICTURE]: 'A picture',
   's/election.html': 'A preview',
   's/election-3.html': 'The preview of a scene',
@@ -93,9 +101,11 @@ async function startWorker(host, cache, { messages = [], active = null, waiting 
     },
   });
   for (const type of ['install', 'activate']) await new Promise((waitUntil) => listeners[type]({ waitUntil }));
+  const background = [];
   const get = (path, mode = 'cors') => {
     const request = { method: 'GET', url: SCOPE + path, mode };
-    return new Promise((respondWith) => listeners.fetch({ request, clientId: 'open', respondWith }));
+    const waitUntil = (work) => background.push(work);
+    return new Promise((respondWith) => listeners.fetch({ request, clientId: 'open', respondWith, waitUntil }));
   };
   const send = (data) => new Promise((waitUntil) => listeners.message({ data, waitUntil }));
   const takesControl = async () => {
@@ -103,7 +113,8 @@ async function startWorker(host, cache, { messages = [], active = null, waiting 
     await send('claim');
     return claimCount > before;
   };
-  return { get, send, messages, takesControl, read: async (path, mode) => (await get(path, mode)).text() };
+  const read = async (path, mode) => (await get(path, mode)).text();
+  return { get, send, messages, takesControl, read, becomesIdle: () => Promise.all(background) };
 }
 
 async function setUp(t) {
@@ -126,6 +137,33 @@ test('a first visit stores just the needed files, in few requests and three at a
   }
   const headers = Object.fromEntries((await get('main.js')).headers);
   assert.deepEqual(headers, { 'content-type': 'text/javascript; charset=utf-8', 'x-frame-options': 'deny' });
+});
+
+const namesOf = (...groups) => groups.flatMap(Object.keys).sort();
+
+test('only the visitor’s languages are stored: that of the first page, and any that is used later', async (t) => {
+  const { host, cache } = await setUp(t);
+  const { send, read, becomesIdle } = await startWorker(host, cache);
+  await send({ language: 'en' });
+  assert.deepEqual(cache.names(), namesOf(NEEDED));
+
+  await send({ language: 'zh-Hans' });
+  assert.deepEqual(cache.names(), namesOf(NEEDED, CHINESE));
+
+  assert.equal(await read('learn/de/1.html', 'navigate'), 'Eins');
+  await becomesIdle();
+  assert.deepEqual(cache.names(), namesOf(NEEDED, CHINESE, GERMAN));
+});
+
+test('an update keeps the visitor’s language, even if all its files have changed', async (t) => {
+  const { host, cache } = await setUp(t);
+  await (await startWorker(host, cache)).send({ language: 'de' });
+  await host.publish(Object.fromEntries(Object.keys(GERMAN).map((name) => [name, 'Neu'])));
+  const { read } = await startWorker(host, cache);
+  assert.deepEqual(cache.names(), namesOf(NEEDED, GERMAN));
+
+  host.requestsLeft = 0;
+  assert.equal(await read('front-de.json'), 'Neu');
 });
 
 test('the next visit continues an interrupted download', async (t) => {

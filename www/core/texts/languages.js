@@ -1,9 +1,5 @@
-// Finds words by the tag of a language. No code names a translation, so a new one needs only new files.
-//
-// The folders beside this file are the languages. They hold what the stage and the simulation say, and `loadLanguage`
-// makes a `Language` of one. Each product keeps its own words in its folder `texts/`, and registers them with
-// `translated`. English is a part of the product's script, whereas a translation loads only for a reader of that
-// language. Since drawing cannot wait, whoever loads a product later also waits for its words, with `withTexts`.
+// A `Language` is what a page or a figure passes around: its tag, by which the catalogs give their messages, and a
+// function for texts that arrive as data. No code names a translation. docs/teaching/translating.md has an overview.
 
 import { chooseLanguage } from './choose-language.js';
 import { reportMissingTranslation, useTranslation } from './catalogs.js';
@@ -24,22 +20,21 @@ export { translated } from './catalogs.js';
  */
 
 /** @import { FormerSentences } from './former-sentences.js' */
-/** @import { Kinds, Phrases } from './phrases.js' */
-/**
- * What the `live.js` of a translation exports.
- *
- * @typedef {Record<'sentences' | 'phrases', Phrases>
- *   & Record<'kinds' | 'narration' | 'claims' | 'messages' | 'actions', Kinds>
- *   & { formerSentences?: FormerSentences }} Translation
- */
+/** @import { Kinds } from './phrases.js' */
 
-/** @type {Language} */
-export const ENGLISH = {
-  tag: 'en',
-  texts: stageTexts('en'),
-  glossary: glossaryTexts('en'),
-  translate: (sentence) => sentence,
-};
+/**
+ * @param {string} tag whose catalogs have loaded
+ * @param {Language['translate']} translate
+ * @returns {Language}
+ */
+export const languageOf = (tag, translate) => ({
+  tag,
+  texts: stageTexts(tag),
+  glossary: glossaryTexts(tag),
+  translate,
+});
+
+export const ENGLISH = languageOf('en', (text) => text);
 
 /** One for each translation that has loaded. @type {Set<FormerSentences>} */
 const formerSentencesInUse = new Set();
@@ -73,8 +68,8 @@ export function loadFormerSentences(document) {
 export async function loadLanguage(wanted) {
   const tag = chooseLanguage([wanted]);
   if (tag === 'en') return ENGLISH;
-  const [{ loadLiveLanguage }] = await Promise.all([import('./live-language.js'), useTranslation(tag)]);
-  const { language, formerSentences } = await loadLiveLanguage(tag);
+  const [{ loadTranslator }] = await Promise.all([import('./live-language.js'), useTranslation(tag)]);
+  const { translate, formerSentences } = await loadTranslator(tag);
   if (formerSentences) formerSentencesInUse.add(formerSentences);
-  return language;
+  return languageOf(tag, translate);
 }

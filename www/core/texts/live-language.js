@@ -2,31 +2,24 @@
 
 import { withTexts } from './catalogs.js';
 import { phrases } from './de/live.js';
-import { glossaryTexts } from './glossary.js';
 import { translatePhrases } from './phrases.js';
-import { stageTexts } from './stage.js';
 import { loadArchive, storedEnglishTranslator } from './stored-english.js';
 import { translateClaims } from './translate-claims.js';
 import { translateEvent } from './translate-event.js';
 
 /** @param {string} tag of a translation that is in use */
-export async function loadLiveLanguage(tag) {
+export async function loadTranslator(tag) {
   const [archive] = await Promise.all([loadArchive(tag), withTexts(undefined)]);
   const stored = storedEnglishTranslator(tag, archive);
   // OLD: the phrases go once all labels have keys.
   const translateStored = (/** @type {string} */ text) =>
     stored(text) === text && tag === 'de' ? translatePhrases(text, phrases) : stored(text);
 
-  /** @type {import('./languages.js').Language} */
-  const language = {
-    tag,
-    texts: stageTexts(tag),
-    glossary: glossaryTexts(tag),
-    translate(text, source, ownClaims) {
-      if (!source) return translateStored(text);
-      const byKind = Array.isArray(source) ? translateClaims(source, tag, ownClaims) : translateEvent(source, tag);
-      return byKind ?? translateStored(text);
-    },
+  /** @type {import('./languages.js').Language['translate']} */
+  const translate = (text, source, ownClaims) => {
+    if (!source) return translateStored(text);
+    const byKind = Array.isArray(source) ? translateClaims(source, tag, ownClaims) : translateEvent(source, tag);
+    return byKind ?? translateStored(text);
   };
-  return { language, formerSentences: archive?.formerSentences };
+  return { translate, formerSentences: archive?.formerSentences };
 }

@@ -1,34 +1,16 @@
 // A language for the recording of one story. It is a small part of what a live cluster needs, because the build has
 // translated the story.
-//
-// It is bundled by itself with the words of each translation, so that one file has all this and no more. So it must
-// import nothing that the view has.
 
-import { textsOf } from '../../views/story/recorded-texts.js';
-import { translatePhrases } from '../../core/texts/phrases.js';
-
-/** @typedef {import('../../core/texts/languages.js').Language} Language */
-/**
- * `recording` is its module.
- *
- * @typedef {(recording: any, english: Language) => Promise<Language>} LoadLanguage
- */
+import { useTranslation } from '../../core/texts/catalogs.js';
+import { languageOf } from '../../core/texts/languages.js';
+import { importRecording } from '../../views/story/recorded-scenes.js';
 
 /**
- * @param {object} translation
- * @param {string} translation.tag
- * @param {Record<string, string>} translation.labels
- * @returns {LoadLanguage}
+ * @param {string} tag of a translation
+ * @param {string} story that is recorded
  */
-export const recordedLanguage =
-  ({ tag, labels }) =>
-  async (recording, english) => {
-    const { default: own } = await recording.translations[tag]();
-    const sentences = new Map(textsOf(recording.default).map(([text], at) => [text, own[at]]));
-    return {
-      tag,
-      texts: english.texts,
-      glossary: english.glossary,
-      translate: (text) => sentences.get(text) ?? translatePhrases(text, labels),
-    };
-  };
+export async function loadRecordedLanguage(tag, story) {
+  const { translations } = await importRecording(story);
+  const [{ default: sentences }] = await Promise.all([translations[tag](), useTranslation(tag)]);
+  return languageOf(tag, (text) => (Object.hasOwn(sentences, text) ? sentences[text] : text));
+}

@@ -3,16 +3,14 @@
 import { errorMessage, isRefusal } from '../../core/model/errors.js';
 import { isNumbered } from '../../core/model/scene-ids.js';
 import { StoryPlayer } from '../../views/story/player.js';
-import { importRecording, isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
+import { isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
 import elementStyles from './styles/element.css?text';
 import { texts } from './texts/en/element.js';
-import { recordedLanguages } from '../../pkg/recorded-languages.js';
 import { onMissingTranslation, useTranslation, withTexts } from '../../core/texts/catalogs.js';
 import { ENGLISH, loadLanguage } from '../../core/texts/languages.js';
 import { Content } from './content.js';
-import { glossaryTexts } from '../../core/texts/glossary.js';
-import { stageTexts } from '../../core/texts/stage.js';
 import { languageTag } from './host-language.js';
+import { loadRecordedLanguage } from './recorded-language.js';
 import { HostTheme } from './host-theme.js';
 import { findIgnoredAttributes } from './ignored-attributes.js';
 import { findInlineScenario } from './inline-scenario.js';
@@ -543,13 +541,4 @@ export class ElementView {
   #focusFirstChoice() {
     /** @type {HTMLElement | null} */ (this.#root.querySelector('.quiz button'))?.focus({ preventScroll: true });
   }
-}
-
-/**
- * @param {string} tag of a translation
- * @param {string} story that is recorded
- */
-async function loadRecordedLanguage(tag, story) {
-  const [{ load }] = await Promise.all([recordedLanguages[tag](), useTranslation(tag)]);
-  return load(await importRecording(story), { ...ENGLISH, texts: stageTexts(tag), glossary: glossaryTexts(tag) });
 }

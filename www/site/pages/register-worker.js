@@ -4,7 +4,8 @@
 async function registerIfReady() {
   if (!document.documentElement.dataset.ready) return;
   try {
-    await navigator.serviceWorker.register('./service-worker.js');
+    const { installing, active } = await navigator.serviceWorker.register('./service-worker.js');
+    (active ?? installing)?.postMessage({ language: document.documentElement.lang });
   } catch {
     // The page is on plain http or in a sandbox, or may store nothing.
   }

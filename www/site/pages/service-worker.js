@@ -2,8 +2,14 @@
 //
 // tools/site/service-worker.mjs writes the lists of files before this text. Each file is stored under its name and its
 // checksum. So an update keeps what hasn't changed, and a page that is open never gets a file of another version.
+// A translation is stored once the visitor has used it.
 
-/** @typedef {{ names: string[], pack?: string }} Download one file, or several and the pack that contains them */
+/**
+ * @typedef {object} Download
+ * @property {string[]} names one file, or several
+ * @property {string} [pack] the file that contains them, if there are several
+ * @property {string} [language] the translation whose readers need them. Without one, every visitor does.
+ */
 
 const worker = /** @type {any} */ (self);
 /** The checksum of each file, as in the attribute `integrity`. @type {Record<string, string>} */
@@ -81,11 +87,14 @@ async function store(cache, { names, pack }) {
   await Promise.all(names.map((name) => cache.put(keyOf(name), unpack(name))));
 }
 
-/** After an error the worker is not installed, and the next visit downloads the rest. */
-async function install() {
-  const cache = await caches.open(CACHE);
+/**
+ * @param {Cache} cache
+ * @param {Download[]} wanted
+ * @returns {Promise<PromiseRejectedResult | undefined>} a failure, if there was any
+ */
+async function storeMissing(cache, wanted) {
   const stored = new Set((await cache.keys()).map(({ url }) => url));
-  const queue = downloads
+  const queue = wanted
     .map(({ names, pack }) => ({ names: names.filter((name) => !stored.has(keyOf(name))), pack }))
     .filter(({ names }) => names.length > 0);
   const drainQueue = async () => {
@@ -94,7 +103,25 @@ async function install() {
   // A failed installation ends the worker, so the downloads that can still succeed finish first.
   const loops = Array.from({ length: PARALLEL_DOWNLOADS }, drainQueue);
   const results = await Promise.allSettled(loops);
-  const failure = results.find((result) => result.status === 'rejected');
+  return results.find((result) => result.status === 'rejected');
+}
+
+/**
+ * The translations of which any version has stored a file.
+ *
+ * @param {Cache} cache
+ */
+async function languagesIn(cache) {
+  const stored = new Set((await cache.keys()).map(({ url }) => nameOf(url)));
+  return downloads.filter(({ names }) => names.some((name) => stored.has(name))).map(({ language }) => language);
+}
+
+/** After an error the worker is not installed, and the next visit downloads the rest. */
+async function install() {
+  const cache = await caches.open(CACHE);
+  const languages = await languagesIn(cache);
+  const wanted = downloads.filter(({ language }) => !language || languages.includes(language));
+  const failure = await storeMissing(cache, wanted);
   if (!failure) return;
 
   // On a first visit, no earlier worker keeps the files of a new version away from the open pages.
@@ -105,6 +132,25 @@ async function install() {
     for (const page of pages) if (page.url.startsWith(scope)) page.postMessage(OUTDATED);
   }
   throw failure.reason;
+}
+
+/** The translations that are being stored. @type {Set<string>} */
+const pendingLanguages = new Set();
+
+/**
+ * After an error, the next use of the language downloads the rest.
+ *
+ * @param {string} tag
+ */
+async function storeLanguage(tag) {
+  if (pendingLanguages.has(tag)) return;
+  pendingLanguages.add(tag);
+  try {
+    const wanted = downloads.filter(({ language }) => language === tag);
+    await storeMissing(await caches.open(CACHE), wanted);
+  } finally {
+    pendingLanguages.delete(tag);
+  }
 }
 
 /** @returns {Promise<'same' | 'changed' | 'unknown'>} whether the host still has this worker's version */
@@ -222,7 +268,7 @@ async function loadLate({ request, clientId }, name, cache) {
 }
 
 /**
- * @param {{ request: Request, clientId: string }} event
+ * @param {{ request: Request, clientId: string, waitUntil: (work: Promise<void>) => void }} event
  * @param {string} name
  */
 async function answer(event, name) {
@@ -233,12 +279,20 @@ async function answer(event, name) {
     return new Response(HAND_OVER, { headers: { 'content-type': 'text/html' } });
   }
   const cache = await caches.open(CACHE);
-  return (await cache.match(keyOf(name))) ?? loadLate(event, name, cache);
+  const stored = await cache.match(keyOf(name));
+  if (stored) return stored;
+
+  const response = await loadLate(event, name, cache);
+  const language = downloads.find(({ names }) => names.includes(name))?.language;
+  if (language) event.waitUntil(storeLanguage(language));
+  return response;
 }
 
 worker.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(install()));
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(activate()));
 worker.addEventListener('message', (/** @type {any} */ event) => {
+  // register-worker.js sends this, because no worker has seen the requests of a first visit.
+  if (event.data?.language) event.waitUntil(storeLanguage(event.data.language));
   if (event.data === CLAIM) event.waitUntil(claimIfCurrent());
   if (event.data === RELOADED) event.waitUntil(handOverIfAlone());
   if (event.data === ACTIVATE) event.waitUntil(worker.skipWaiting());

@@ -207,7 +207,7 @@ export class Navigation {
       const player = this.#player;
       player.closeIntroduction();
       this.#playback.pauseNow();
-      await this.#source.recorded?.loadSteps();
+      await this.#source.recorded?.loadSteps(player.language.tag);
       const showsEvent = await (direction > 0 ? this.#nextEvent() : this.#previousEvent());
       if (showsEvent) this.#events.showCaption();
       // Entering another scene can have unfrozen the picture.

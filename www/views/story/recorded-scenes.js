@@ -27,9 +27,9 @@ export async function loadRecording(name) {
 }
 
 /**
- * The captions of single steps, by language tag and step.
+ * The captions of single steps in one language, by step.
  *
- * @typedef {Record<string, Record<number, import('./words.js').StepSentences | undefined>>} RecordedSteps
+ * @typedef {Record<number, import('./words.js').StepSentences | undefined>} RecordedSteps
  */
 
 export class RecordedScenes {
@@ -41,7 +41,7 @@ export class RecordedScenes {
 
   /**
    * @param {import('./recording.js').Recording} recording
-   * @param {() => Promise<{ default: RecordedSteps }>} [importSteps]
+   * @param {(tag: string) => Promise<{ default: RecordedSteps }>} [importSteps]
    */
   constructor({ title, scenes, epoch, task }, importSteps) {
     this.#importSteps = importSteps;
@@ -103,18 +103,19 @@ export class RecordedScenes {
     return this.goTo(this.number - 1);
   }
 
-  /** Few users step by events, so these captions load late. If that fails, the scenes keep their captions. */
-  async loadSteps() {
-    const file = await this.#importSteps?.().catch(() => undefined);
+  /**
+   * Few users step by events, so these captions load late. If that fails, the scenes keep their captions.
+   *
+   * @param {string} tag of the reader's language
+   */
+  async loadSteps(tag) {
+    const file = await this.#importSteps?.(tag).catch(() => undefined);
     this.#steps = file?.default;
   }
 
-  /**
-   * @param {number} step
-   * @param {{ tag: string }} language
-   */
-  stepCaptions(step, { tag }) {
-    return this.#steps?.[tag]?.[step];
+  /** @param {number} step */
+  stepCaptions(step) {
+    return this.#steps?.[step];
   }
 
   /**
