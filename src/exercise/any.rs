@@ -1,21 +1,23 @@
 //! Exercises of every kind, by name. [`ExerciseKind`] and its events are public and cannot get variants, so the kinds
-//! that came later exist only here, and their events are texts. The JSON is that of [`Exercise`].
+//! that came later exist only here, and their events are texts. The JSON is that of [`Exercise`](super::Exercise).
 
 use std::fmt;
 use std::str::FromStr;
 
 use serde::Serialize;
 
+use super::draft::Draft;
 use super::draw::Draw;
 use super::question::AnyQuestion;
-use super::{Exercise, ExerciseKind, MAX_LEVEL, protocols, quorums, reads, retries, snapshots};
+use super::wording::Wording;
+use super::{ExerciseKind, MAX_LEVEL, protocols, quorums, reads, retries, snapshots};
 use crate::rng::Rng;
 
 #[derive(Clone, Copy)]
 struct LaterKind {
     name: &'static str,
     /// Makes one attempt to draw a question of a level.
-    draw: fn(&mut Draw, u8) -> Option<AnyQuestion>,
+    draw: fn(&mut Draw, u8) -> Option<Draft<Wording>>,
 }
 
 /// The kinds after those of [`ExerciseKind`]. The place of a kind decides its random numbers, so a new one goes to the
@@ -52,18 +54,27 @@ impl AnyKind {
         LATER[self.0 - ExerciseKind::ALL.len()]
     }
 
-    /// As [`Exercise::generate`].
+    /// As [`Exercise::generate`](super::Exercise::generate).
     pub fn generate(self, seed: u32, level: u8) -> AnyExercise {
         let level = level.clamp(1, MAX_LEVEL);
-        let question = match self.variant() {
-            Some(kind) => Exercise::generate(kind, seed, level).question.into(),
+        AnyExercise { kind: self.name(), seed, level, question: self.draw_draft(seed, level).into_english() }
+    }
+
+    /// The question of [`AnyKind::generate`], in which each text is a list of messages with their keys and values.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn keyed_question(self, seed: u32, level: u8) -> impl Serialize {
+        self.draw_draft(seed, level.clamp(1, MAX_LEVEL))
+    }
+
+    fn draw_draft(self, seed: u32, level: u8) -> Draft<Wording> {
+        match self.variant() {
+            Some(kind) => super::draw_draft(kind, seed, level).with_worded_events(),
             None => (0..)
                 .map(|attempt| Draw::new(Rng::new(u64::from(seed)), self.0 as u64 + 1, level, attempt))
                 .filter_map(|mut draw| (self.later().draw)(&mut draw, level))
-                .find(|question| super::is_worth_asking(&question.choices))
+                .find(Draft::is_worth_asking)
                 .expect("the attempts never end"),
-        };
-        AnyExercise { kind: self.name(), seed, level, question }
+        }
     }
 }
 
@@ -83,7 +94,7 @@ impl FromStr for AnyKind {
     }
 }
 
-/// As [`Exercise`].
+/// As [`Exercise`](super::Exercise).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct AnyExercise {
     pub kind: &'static str,

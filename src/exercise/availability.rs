@@ -1,12 +1,13 @@
 //! Which clients have to wait while servers crash and restart? A simulated cluster serves them.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
-use super::question::{AnswerForm, ExerciseEvent, ExerciseQuestion};
+use super::question::{AnswerForm, ExerciseEvent};
+use super::wording::{Wording, say};
 use crate::playground::open;
 use crate::playground::settings::Settings;
-use crate::scenario::Choice;
 use crate::sim::Refused;
-use crate::types::Span;
+use crate::types::{ClientId, NodeId, Span};
 
 /// The time after each event. It is enough to elect a leader, and to answer a client.
 const PAUSE: Span = Span::secs(2);
@@ -42,7 +43,7 @@ fn play(servers: u8, events: &[ExerciseEvent]) -> Result<Vec<bool>, Refused> {
 /// The state of the cluster at the moment at which a client asks.
 #[derive(Clone, Copy)]
 struct RequestMoment {
-    client: u8,
+    client: ClientId,
     /// How many servers are running.
     up: usize,
     /// Whether any server has restarted before.
@@ -50,18 +51,31 @@ struct RequestMoment {
 }
 
 /// Why a client gets its answer at once, or not.
-fn reason(moment: RequestMoment, servers: u8, is_answered: bool) -> String {
+fn reason(moment: RequestMoment, servers: u8, is_answered: bool) -> Wording {
     let RequestMoment { client, up, has_restarted } = moment;
-    let run = if up == 1 { "runs" } else { "run" };
+    let running = match up {
+        1 => say!("availability.running.one", "1 of {total} servers runs when {client} asks.", total = servers, client),
+        _ => say!(
+            "availability.running.several",
+            "{count} of {total} servers run when {client} asks.",
+            count = up,
+            total = servers,
+            client
+        ),
+    };
     match (servers, is_answered) {
-        (1, true) if has_restarted => {
-            format!("n1 is running again when c{client} asks. All its data is still on disk.")
+        (1, true) if has_restarted => say!(
+            "availability.single.restarted",
+            "n1 is running again when {client} asks. All its data is still on disk.",
+            client
+        ),
+        (1, true) => say!("availability.single.running", "n1 is running when {client} asks, so it answers.", client),
+        (1, false) => {
+            say!("availability.single.down", "n1 is down when {client} asks, and no other server has the data.", client)
         }
-        (1, true) => format!("n1 is running when c{client} asks, so it answers."),
-        (1, false) => format!("n1 is down when c{client} asks, and no other server has the data."),
-        (_, true) => format!("{up} of {servers} servers {run} when c{client} asks. This is a majority."),
+        (_, true) => running + say!("availability.majority", "This is a majority."),
         (_, false) => {
-            format!("{up} of {servers} servers {run} when c{client} asks. A majority is {}.", servers / 2 + 1)
+            running + say!("availability.no-majority", "A majority is {majority}.", majority = servers / 2 + 1)
         }
     }
 }
@@ -70,7 +84,7 @@ fn has_restart(events: &[ExerciseEvent]) -> bool {
     events.iter().any(|event| matches!(event, ExerciseEvent::Up { .. }))
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     let servers = match level {
         1 => 1,
         2 => draw.pick(&[3, 5]),
@@ -101,24 +115,31 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
             }
         }
         events.push(ExerciseEvent::ClientRequest { client, is_read: draw.coin() });
-        moments.push(RequestMoment { client, up: up.len(), has_restarted: has_restart(&events) });
+        moments.push(RequestMoment { client: ClientId(client), up: up.len(), has_restarted: has_restart(&events) });
     }
     if !has_restart(&events) {
         return None;
     }
     let answered = play(servers, &events).expect("these steps are possible");
-    let choices = moments.into_iter().zip(answered).map(|(moment, is_answered)| Choice {
-        id: format!("c{}", moment.client),
+    let choices = moments.into_iter().zip(answered).map(|(moment, is_answered)| DraftChoice {
+        id: Wording::plain(moment.client),
         is_right: !is_answered,
         reason: reason(moment, servers, is_answered),
     });
     let cluster = match servers {
-        1 => "One server, n1, keeps all data.".to_string(),
-        _ => format!(
-            "The servers n1 to n{servers} keep the same data, and the network works. Each request needs a majority of them."
+        1 => say!("availability.single", "One server, n1, keeps all data."),
+        _ => say!(
+            "availability.cluster",
+            "The servers n1 to {last} keep the same data, and the network works. Each request needs a majority of \
+             them.",
+            last = NodeId(servers)
         ),
     };
-    let text = format!("{cluster} A long time passes between two events. Which clients have to wait for a restart?");
-    let question = ExerciseQuestion::new(text, AnswerForm::Several, choices.collect());
-    Some(ExerciseQuestion { events, ..question })
+    let text = cluster
+        + say!(
+            "availability.question",
+            "A long time passes between two events. Which clients have to wait for a restart?"
+        );
+    let question = Draft::new(text, AnswerForm::Several, choices.collect());
+    Some(Draft { events, ..question })
 }

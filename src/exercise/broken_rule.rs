@@ -1,23 +1,36 @@
 //! Which mistake explains what a node does? A real node with an injected bug acts, and nodes with the other bugs show
 //! that they would act in another way.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
 use super::past::{Past, draw_past};
-use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, ExerciseQuestion};
+use super::question::{AnswerForm, ExerciseEvent, ExerciseNode};
 use super::raft_node::RaftNode;
-use crate::scenario::Choice;
+use super::wording::{Wording, say};
 
-/// A typical mistake: the injected bug, and what the node does wrong.
-pub(super) const MISTAKES: [(&str, &str); 9] = [
-    ("ignore_voted_for", "It does not check whether it has voted in this term."),
-    ("skip_up_to_date", "It votes without comparing the logs."),
-    ("forget_vote", "It forgets its vote when it restarts."),
-    ("accept_old_term_appends", "It accepts entries from a leader of an older term."),
-    ("skip_prev_log_term", "It does not compare the term of the entry before the new ones."),
-    ("always_truncate", "It removes later entries even if nothing conflicts."),
-    ("length_only", "It compares only the lengths of the logs when it votes."),
-    ("last_term_only", "It compares only the last terms of the logs when it votes."),
-    ("never_truncate", "It keeps its own entries if new ones conflict with them."),
+/// The injected bug, and what the node does wrong.
+type Mistake = (&'static str, fn() -> Wording);
+
+const MISTAKES: [Mistake; 9] = [
+    ("ignore_voted_for", || {
+        say!("broken-rule.ignore-voted-for", "It does not check whether it has voted in this term.")
+    }),
+    ("skip_up_to_date", || say!("broken-rule.skip-up-to-date", "It votes without comparing the logs.")),
+    ("forget_vote", || say!("broken-rule.forget-vote", "It forgets its vote when it restarts.")),
+    ("accept_old_term_appends", || {
+        say!("broken-rule.accept-old-term-appends", "It accepts entries from a leader of an older term.")
+    }),
+    ("skip_prev_log_term", || {
+        say!("broken-rule.skip-prev-log-term", "It does not compare the term of the entry before the new ones.")
+    }),
+    ("always_truncate", || say!("broken-rule.always-truncate", "It removes later entries even if nothing conflicts.")),
+    ("length_only", || say!("broken-rule.length-only", "It compares only the lengths of the logs when it votes.")),
+    ("last_term_only", || {
+        say!("broken-rule.last-term-only", "It compares only the last terms of the logs when it votes.")
+    }),
+    ("never_truncate", || {
+        say!("broken-rule.never-truncate", "It keeps its own entries if new ones conflict with them.")
+    }),
 ];
 
 /// The mistakes that show in the answer to a request for a vote. The others show when entries arrive.
@@ -77,7 +90,7 @@ fn draw_event(draw: &mut Draw, past: &Past, kind: EventKind) -> Option<ExerciseE
     }
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     // Each level adds three mistakes.
     let mistakes = &MISTAKES[..3 * usize::from(level)];
     let past = draw_past(draw, 5, u64::from(level) + 1, 2);
@@ -105,24 +118,32 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     if first_difference(&shown, &correct) != Some(events.len()) {
         return None;
     }
-    let choice = |(bug, sentence): &(&str, &str)| {
+    let choice = |(bug, sentence): &Mistake| {
         let replayed = replay(&node, past.logs.len(), &events, bug);
         let difference = first_difference(&shown, &replayed);
         let reason = match difference {
-            None => {
-                format!("This explains every event. A correct server would act differently in event {}.", events.len())
+            None => say!(
+                "broken-rule.explains",
+                "This explains every event. A correct server would act differently in event {event}.",
+                event = events.len()
+            ),
+            Some(_) if replayed == correct => say!(
+                "broken-rule.still-correct",
+                "With this mistake, n1 would still act correctly in all these events."
+            ),
+            Some(event) => {
+                say!("broken-rule.differs", "With this mistake, n1 would act differently in event {event}.", event)
             }
-            Some(_) if replayed == correct => {
-                "With this mistake, n1 would still act correctly in all these events.".to_string()
-            }
-            Some(place) => format!("With this mistake, n1 would act differently in event {place}."),
         };
-        Choice { id: (*sentence).to_string(), is_right: difference.is_none(), reason }
+        DraftChoice { id: sentence(), is_right: difference.is_none(), reason }
     };
-    let choices: Vec<Choice> = mistakes.iter().map(choice).collect();
-    let text = "n1 breaks one of Raft's rules. It starts with the term and the log below, and then these events \
-                happen in order. Which mistake explains what n1 does?";
+    let choices: Vec<DraftChoice> = mistakes.iter().map(choice).collect();
+    let text = say!(
+        "broken-rule.question",
+        "n1 breaks one of Raft's rules. It starts with the term and the log below, and then these events happen in \
+         order. Which mistake explains what n1 does?"
+    );
     let is_clear = choices.iter().filter(|choice| choice.is_right).count() == 1;
-    let question = ExerciseQuestion::new(text, AnswerForm::One, choices);
-    is_clear.then_some(ExerciseQuestion { nodes: vec![node], events: shown, ..question })
+    let question = Draft::new(text, AnswerForm::One, choices);
+    is_clear.then_some(Draft { nodes: vec![node], events: shown, ..question })
 }

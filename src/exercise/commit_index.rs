@@ -1,10 +1,11 @@
 //! What a leader can commit. A real leader counts the copies.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};
 use super::raft_node::RaftNode;
+use super::wording::{Wording, say};
 use crate::quorum::reached_by_majority;
-use crate::scenario::Choice;
 
 /// n1 as the leader of the last term of its log, after it has heard the `matchIndex` of each other node. With its
 /// `commitIndex`.
@@ -20,28 +21,54 @@ pub(super) fn leader_with(log: &[u64], matches: &[u64]) -> (RaftNode, u64) {
 /// Asks for the `commitIndex` of n1, which leads the last term of its log. `matches` has the `matchIndex` of each other
 /// node.
 pub fn commit_index(log: &[u64], matches: &[u64]) -> ExerciseQuestion {
-    let count = matches.len() + 1;
+    ask_commit_index(log, matches).into_english()
+}
+
+fn ask_commit_index(log: &[u64], matches: &[u64]) -> Draft {
+    let total = matches.len() + 1;
     let term = log.last().copied().unwrap_or(1);
     let (_, committed) = leader_with(log, matches);
 
-    let majority = count / 2 + 1;
+    let majority = total / 2 + 1;
     let choice = |index: u64| {
         let copies = 1 + matches.iter().filter(|matched| **matched >= index).count();
         let is_old = (1..).zip(log).any(|(place, entry)| place == index && *entry < term);
         let reason = if index == committed && index == 0 {
-            format!("No entry from term {term} is on {majority} of {count} servers.")
+            say!(
+                "commit-index.none",
+                "No entry from term {term} is on {majority} of {total} servers.",
+                term,
+                majority,
+                total
+            )
         } else if index == committed {
-            format!("Entry {index} is on {copies} of {count} servers, and it is from term {term}.")
+            say!(
+                "commit-index.right",
+                "Entry {index} is on {copies} of {total} servers, and it is from term {term}.",
+                index,
+                copies,
+                total,
+                term
+            )
         } else if index < committed {
-            format!("Entry {committed} is committed, too. It is from term {term}, and a majority has it.")
+            say!(
+                "commit-index.too-low",
+                "Entry {index} is committed, too. It is from term {term}, and a majority has it.",
+                index = committed,
+                term
+            )
         } else if copies < majority {
-            format!("Entry {index} is on only {copies} of {count} servers.")
+            say!("commit-index.too-few", "Entry {index} is on only {copies} of {total} servers.", index, copies, total)
         } else if is_old {
-            format!("A leader counts copies only for entries from its own term. Entry {index} is older.")
+            say!(
+                "commit-index.older-term",
+                "A leader counts copies only for entries from its own term. Entry {index} is older.",
+                index
+            )
         } else {
-            format!("A majority has entry {index}.")
+            say!("commit-index.majority", "A majority has entry {index}.", index)
         };
-        Choice { id: index.to_string(), is_right: index == committed, reason }
+        DraftChoice { id: Wording::plain(index), is_right: index == committed, reason }
     };
     let choices = (0..=log.len() as u64).map(choice).collect();
     let leader = ExerciseNode { term: Some(term), is_leader: true, ..ExerciseNode::new("n1", log) };
@@ -52,15 +79,17 @@ pub fn commit_index(log: &[u64], matches: &[u64]) -> ExerciseQuestion {
             &log[..usize::try_from(*matched).map_or(log.len(), |n| n.min(log.len()))],
         )
     });
-    let text = format!(
+    let text = say!(
+        "commit-index.question",
         "n1 leads term {term}. For each follower, matchIndex says how many of n1's entries it is known to have. The \
-         commitIndex of n1 began at 0. What is it now?"
+         commitIndex of n1 began at 0. What is it now?",
+        term
     );
     let nodes = [leader].into_iter().chain(followers).collect();
-    ExerciseQuestion { nodes, ..ExerciseQuestion::new(text, AnswerForm::Number, choices) }
+    Draft { nodes, ..Draft::new(text, AnswerForm::Number, choices) }
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     let (count, length): (usize, usize) = match level {
         1 => (3, 4),
         2 => (5, 6),
@@ -73,7 +102,7 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     terms.sort_unstable();
     let log: Vec<u64> = terms.into_iter().chain(std::iter::repeat(3)).take(length).collect();
     let matches: Vec<u64> = (1..count).map(|_| draw.between(0, last_index)).collect();
-    let question = commit_index(&log, &matches);
+    let question = ask_commit_index(&log, &matches);
     let answer: u64 = question.answer().first()?.parse().ok()?;
 
     // A trap: a majority has an entry, but it is of an older term, so counting replicas gives the wrong answer.

@@ -1,11 +1,11 @@
 //! Which answers can a client get? The checker of histories says for each answer whether the history is linearizable.
 
+use super::draft::{Draft, DraftChoice, DraftRequest};
 use super::draw::Draw;
-use super::question::{AnswerForm, ExerciseQuestion, ExerciseRequest};
+use super::question::AnswerForm;
+use super::wording::{Value, Wording, list, say};
 use crate::check::linearizability::{Answer, History, Op, Request, Verdict, check_history};
 use crate::kv::{Command, Store};
-use crate::protocol::listed;
-use crate::scenario::Choice;
 use crate::types::Text;
 
 /// More than enough for a few requests.
@@ -22,12 +22,15 @@ fn answer(store: &mut Store, op: &Op) -> Answer {
     Answer::from(&store.apply(&command))
 }
 
-fn answer_text(answer: &Answer) -> &str {
+fn answer_text(answer: &Answer) -> Wording {
     match answer {
-        Answer::Done => "done",
-        Answer::Value(value) => value,
-        Answer::Exists => "refused",
-        Answer::NotFound => "nothing",
+        // Translators: The answer to a put or a delete that has succeeded.
+        Answer::Done => say!("linearizable.answer.done", "done"),
+        Answer::Value(value) => Wording::plain(value),
+        // Translators: The answer to a put if the key already has a value.
+        Answer::Exists => say!("linearizable.answer.refused", "refused"),
+        // Translators: The answer to a get or a delete if the key has no value.
+        Answer::NotFound => say!("linearizable.answer.nothing", "nothing"),
     }
 }
 
@@ -40,7 +43,7 @@ fn command_text(op: &Op) -> String {
 }
 
 /// Judges one answer to the last request.
-fn judge(requests: &[Request], answer: Answer) -> Choice {
+fn judge(requests: &[Request], answer: Answer) -> DraftChoice {
     let mut requests = requests.to_vec();
     let last = requests.last_mut().expect("there is a get");
     last.returned = last.returned.take().map(|(end, _)| (end, answer.clone()));
@@ -48,24 +51,28 @@ fn judge(requests: &[Request], answer: Answer) -> Choice {
         |places: &[usize]| places.iter().map(|place| format!("c{}", requests[*place].client)).collect::<Vec<_>>();
     let (is_right, reason) = match check_history(&History { requests: requests.clone() }, MAX_STEPS) {
         Verdict::Linearizable { orders } => {
-            let order = orders.first().map(|(_, order)| clients(order)).unwrap_or_default();
-            (true, format!("The requests can take effect in this order: {}.", order.join(", ")))
+            let order = Value::Sequence(orders.first().map(|(_, order)| clients(order)).unwrap_or_default());
+            (true, say!("linearizable.order", "The requests can take effect in this order: {order}.", order))
         }
         Verdict::NotLinearizable { mut conflict, .. } => {
             conflict.sort_unstable();
             let reason = match clients(&conflict).as_slice() {
-                [_] => "No request can have caused this answer.".to_string(),
-                clients => format!("No order of the requests explains the answers of {} together.", listed(clients)),
+                [_] => say!("linearizable.no-cause", "No request can have caused this answer."),
+                clients => say!(
+                    "linearizable.no-order",
+                    "No order of the requests explains the answers of {clients} together.",
+                    clients = list(clients)
+                ),
             };
             (false, reason)
         }
         Verdict::Undecided { .. } => unreachable!("a few requests need few steps"),
     };
-    Choice { id: answer_text(&answer).to_string(), is_right, reason }
+    DraftChoice { id: answer_text(&answer), is_right, reason }
 }
 
 /// Draws some puts and deletes and one get, all overlapping at random, and asks what the get can return.
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     let (puts, deletes) = match level {
         1 => (2, 0),
         2 => (2, 1),
@@ -80,13 +87,15 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
 
     let mut choices = vec![judge(&requests, Answer::NotFound)];
     choices.extend(values.into_iter().map(|value| judge(&requests, Answer::Value(value))));
-    let asking_client = requests.len();
-    let text = format!(
-        "The store is linearizable, and a has no value at first. A put works only if a has no value. \
-         What can c{asking_client} get?"
+    // Translators: The key is named "a".
+    let text = say!(
+        "linearizable.question",
+        "The store is linearizable, and a has no value at first. A put works only if a has no value. What can \
+         {client} get?",
+        client = format!("c{}", requests.len())
     );
     let shown = requests.iter().map(shown_request).collect();
-    Some(ExerciseQuestion { requests: shown, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) })
+    Some(Draft { requests: shown, ..Draft::new(text, AnswerForm::Several, choices) })
 }
 
 /// Gives each operation a client of its own, random times, and the answer of a correct store. So the history is
@@ -118,13 +127,13 @@ fn draw_history(draw: &mut Draw, ops: Vec<Op>) -> Vec<Request> {
 }
 
 /// A request as the learner sees it. The answer to the get is hidden, because the question asks for it.
-fn shown_request(request: &Request) -> ExerciseRequest {
+fn shown_request(request: &Request) -> DraftRequest {
     let (end, answer) = request.returned.as_ref().expect("every request has an answer");
-    ExerciseRequest {
+    DraftRequest {
         client: format!("c{}", request.client),
         command: command_text(&request.op),
         start: request.call,
         end: *end,
-        answer: if matches!(request.op, Op::Get) { String::new() } else { answer_text(answer).to_string() },
+        answer: if matches!(request.op, Op::Get) { Wording::default() } else { answer_text(answer) },
     }
 }

@@ -1,9 +1,10 @@
 //! Which logs are possible: alone, and together with another log. The answers come from the rules of the paper, since
 //! no run can prove that something is impossible.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
 use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};
-use crate::scenario::Choice;
+use super::wording::{Wording, say};
 
 /// The names of logs that belong to no certain node.
 const NAMES: [&str; 4] = ["a", "b", "c", "d"];
@@ -14,31 +15,43 @@ fn named(logs: &[Vec<u64>]) -> Vec<ExerciseNode> {
 
 /// Asks which of up to four logs a node can have. A term of 0 stands for a missing entry.
 pub fn legal_log(logs: &[Vec<u64>]) -> ExerciseQuestion {
+    ask_legal_log(logs).into_english()
+}
+
+fn ask_legal_log(logs: &[Vec<u64>]) -> Draft {
     let choice = |(log, name): (&Vec<u64>, &str)| {
         let problem = legality_problem(log);
         let skips = log.first().is_some_and(|first| *first > 1) || log.windows(2).any(|pair| pair[1] > pair[0] + 1);
         let reason = if skips {
-            "Terms never decrease. A log can skip a term, for example one whose leader added no entry."
+            say!(
+                "legal-log.skips-term",
+                "Terms never decrease. A log can skip a term, for example one whose leader added no entry."
+            )
         } else {
-            "Terms never decrease, and no entry is missing."
+            say!("legal-log.legal", "Terms never decrease, and no entry is missing.")
         };
-        Choice { id: name.to_string(), is_right: problem.is_none(), reason: problem.unwrap_or(reason.to_string()) }
+        DraftChoice { id: Wording::plain(name), is_right: problem.is_none(), reason: problem.unwrap_or(reason) }
     };
     let choices = logs.iter().zip(NAMES).map(choice).collect();
-    let text = "Each row is a log, with the term of each entry. Which of them can a server have?";
-    ExerciseQuestion { nodes: named(logs), ..ExerciseQuestion::new(text, AnswerForm::Several, choices) }
+    let text =
+        say!("legal-log.question", "Each row is a log, with the term of each entry. Which of them can a server have?");
+    Draft { nodes: named(logs), ..Draft::new(text, AnswerForm::Several, choices) }
 }
 
 /// Why no node can have this log (§5.3).
-fn legality_problem(log: &[u64]) -> Option<String> {
+fn legality_problem(log: &[u64]) -> Option<Wording> {
     let ends = log.iter().rposition(|term| *term > 0).map_or(0, |last| last + 1);
     if let Some(gap) = log[..ends].iter().position(|term| *term == 0) {
-        return Some(format!("Entry {} is missing. A log has no gaps.", gap + 1));
+        return Some(say!("legal-log.gap", "Entry {index} is missing. A log has no gaps.", index = gap + 1));
     }
     let fall = log.windows(2).position(|pair| pair[1] < pair[0])?;
-    let before = log[fall];
-    let after = log[fall + 1];
-    Some(format!("Entry {} has term {before}, and the next one has term {after}. Terms never decrease.", fall + 1))
+    Some(say!(
+        "legal-log.term-decreases",
+        "Entry {index} has term {term}, and the next one has term {next_term}. Terms never decrease.",
+        index = fall + 1,
+        term = log[fall],
+        next_term = log[fall + 1]
+    ))
 }
 
 /// Draws a log whose terms never fall.
@@ -60,7 +73,7 @@ fn count_and_length(level: u8) -> (usize, u64) {
     }
 }
 
-pub(super) fn draw_legal_log(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw_legal_log(draw: &mut Draw, level: u8) -> Option<Draft> {
     let (count, length) = count_and_length(level);
     let highest_step = if level == 1 { 1 } else { 2 };
     let mut logs: Vec<Vec<u64>> = Vec::new();
@@ -80,20 +93,25 @@ pub(super) fn draw_legal_log(draw: &mut Draw, level: u8) -> Option<ExerciseQuest
         }
         logs.push(log);
     }
-    Some(legal_log(&logs))
+    Some(ask_legal_log(&logs))
 }
 
 /// Asks which of up to four logs can exist at the same time as the log of n1. Each is compared with that log alone.
 pub fn coexist(log: &[u64], others: &[Vec<u64>]) -> ExerciseQuestion {
+    ask_coexist(log, others).into_english()
+}
+
+fn ask_coexist(log: &[u64], others: &[Vec<u64>]) -> Draft {
     let choice = |(other, name): (&Vec<u64>, &str)| {
         let conflict = conflict(log, other);
-        let id = name.to_string();
-        Choice { id, is_right: conflict.is_none(), reason: conflict.unwrap_or_else(|| why_compatible(log, other)) }
+        let id = Wording::plain(name);
+        DraftChoice { id, is_right: conflict.is_none(), reason: conflict.unwrap_or_else(|| why_compatible(log, other)) }
     };
     let choices = others.iter().zip(NAMES).map(choice).collect();
-    let text = "n1 has the first log. Which of the others can another server have at the same time?";
+    let text =
+        say!("coexist.question", "n1 has the first log. Which of the others can another server have at the same time?");
     let nodes = [vec![ExerciseNode::new("n1", log)], named(others)].concat();
-    ExerciseQuestion { nodes, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) }
+    Draft { nodes, ..Draft::new(text, AnswerForm::Several, choices) }
 }
 
 /// How many entries two logs have in common at their beginning.
@@ -103,37 +121,48 @@ pub(super) fn common(one: &[u64], other: &[u64]) -> usize {
 
 /// Why two logs cannot exist together. After the entry at which they part, they can have no term in common: a term has
 /// one leader, and it adds all its entries to one log (§5.3).
-fn conflict(one: &[u64], other: &[u64]) -> Option<String> {
+fn conflict(one: &[u64], other: &[u64]) -> Option<Wording> {
     let start = common(one, other);
     let term = one[start..].iter().find(|term| other[start..].contains(term))?;
     let same_place = one.iter().zip(other).skip(start).position(|(one, other)| one == other);
+    let differing = start + 1;
     Some(match same_place {
-        Some(offset) => {
-            let place = start + offset + 1;
-            let term = one[start + offset];
-            format!(
-                "Both have term {term} at entry {place}, so all entries before it must be equal. Entry {} differs.",
-                start + 1
-            )
-        }
-        None => format!(
-            "Both have entries of term {term}, which come from one leader with one log. But entry {} differs.",
-            start + 1
+        Some(offset) => say!(
+            "coexist.same-entry",
+            "Both have term {term} at entry {index}, so all entries before it must be equal. Entry {differing} \
+             differs.",
+            term = one[start + offset],
+            index = differing + offset,
+            differing
+        ),
+        None => say!(
+            "coexist.same-term",
+            "Both have entries of term {term}, which come from one leader with one log. But entry {differing} differs.",
+            term,
+            differing
         ),
     })
 }
 
 /// Why two logs can exist together.
-fn why_compatible(one: &[u64], other: &[u64]) -> String {
+fn why_compatible(one: &[u64], other: &[u64]) -> Wording {
     match common(one, other) {
-        start if start == one.len() || start == other.len() => "One log is a prefix of the other.".to_string(),
-        0 => "They have no term in common, and leaders of different terms can put different entries at one index."
-            .to_string(),
-        start => format!("They are equal up to entry {start}. After that, they have no term in common."),
+        start if start == one.len() || start == other.len() => {
+            say!("coexist.prefix", "One log is a prefix of the other.")
+        }
+        0 => say!(
+            "coexist.no-common-term",
+            "They have no term in common, and leaders of different terms can put different entries at one index."
+        ),
+        index => say!(
+            "coexist.common-start",
+            "They are equal up to entry {index}. After that, they have no term in common.",
+            index
+        ),
     }
 }
 
-pub(super) fn draw_coexist(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw_coexist(draw: &mut Draw, level: u8) -> Option<Draft> {
     let (count, length) = count_and_length(level);
     let log = draw_log(draw, length, 2);
     let mut others: Vec<Vec<u64>> = Vec::new();
@@ -151,5 +180,5 @@ pub(super) fn draw_coexist(draw: &mut Draw, level: u8) -> Option<ExerciseQuestio
         }
         others.push(other);
     }
-    Some(coexist(&log, &others))
+    Some(ask_coexist(&log, &others))
 }

@@ -1,22 +1,31 @@
 //! What makes something happen? A simulated cluster tries every choice.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
-use super::question::{AnswerForm, ExerciseNode, ExerciseQuestion};
+use super::question::{AnswerForm, ExerciseNode, names_of};
+use super::wording::{Wording, say};
 use crate::playground::open;
 use crate::playground::settings::Settings;
-use crate::protocol::listed;
-use crate::scenario::Choice;
 use crate::sim::Refused;
 use crate::types::{NodeId, NodeSet, Span};
 
 /// After this time, each part of the cluster that can elect a leader has one.
 const PATIENCE: Span = Span::secs(1);
 
-/// What may happen to the leader n1 and its cluster, and how the question calls it.
-const GOALS: [(Leaders, &str); 3] = [
-    (Leaders::Two, "two servers lead at the same time"),
-    (Leaders::None, "no server leads"),
-    (Leaders::Other, "only another server leads"),
+/// What may happen to the leader n1 and its cluster, and the question about it.
+const GOALS: [(Leaders, fn() -> Wording); 3] = [
+    (Leaders::Two, || {
+        say!(
+            "make-it-happen.question.two",
+            "What makes this happen within a few seconds: two servers lead at the same time?"
+        )
+    }),
+    (Leaders::None, || {
+        say!("make-it-happen.question.none", "What makes this happen within a few seconds: no server leads?")
+    }),
+    (Leaders::Other, || {
+        say!("make-it-happen.question.other", "What makes this happen within a few seconds: only another server leads?")
+    }),
 ];
 
 /// Which nodes lead in the end.
@@ -44,16 +53,18 @@ impl Fault {
         Fault { crashed, parts }
     }
 
-    fn text(self) -> String {
-        let Fault { crashed, parts: [one, other] } = self;
-        match (crashed.is_empty(), other.is_empty()) {
-            (false, true) => format!("Crash {}", listed(crashed.iter())),
-            (true, _) => format!("Separate {} from {}", listed(one.iter()), listed(other.iter())),
-            _ => format!(
-                "Crash {}, and separate {} from {}",
-                listed(crashed.iter()),
-                listed(one.iter()),
-                listed(other.iter())
+    fn text(self) -> Wording {
+        let servers = names_of(self.crashed);
+        let [one_side, other_side] = self.parts.map(names_of);
+        match (self.crashed.is_empty(), self.parts[1].is_empty()) {
+            (false, true) => say!("make-it-happen.crash", "Crash {servers}", servers),
+            (true, _) => say!("make-it-happen.separate", "Separate {one_side} from {other_side}", one_side, other_side),
+            _ => say!(
+                "make-it-happen.crash-and-separate",
+                "Crash {servers}, and separate {one_side} from {other_side}",
+                servers,
+                one_side,
+                other_side
             ),
         }
     }
@@ -78,26 +89,40 @@ impl Fault {
     }
 
     /// Whether this leads to the goal, and why.
-    fn judge(self, nodes: u8, goal: Leaders) -> Choice {
+    fn judge(self, nodes: u8, goal: Leaders) -> DraftChoice {
         let leaders = self.play(nodes).expect("these steps are possible");
         let n1 = NodeId(1);
-        let new = listed(leaders.without(n1).iter());
+        let winner = names_of(leaders.without(n1));
         let (result, reason) = match (leaders.contains(n1), leaders.len()) {
-            (false, 0) => (Leaders::None, "No server leads: no candidate can reach a majority.".to_string()),
-            (true, 1) => (Leaders::Same, "Only n1 leads: no other part of the cluster has a majority.".to_string()),
-            (false, _) => (Leaders::Other, format!("{new} wins the next election, and n1 no longer leads.")),
-            (true, _) => {
-                (Leaders::Two, format!("{new} wins a later term, while n1 hears nothing and still leads its own."))
-            }
+            (false, 0) => (
+                Leaders::None,
+                say!("make-it-happen.result.none", "No server leads: no candidate can reach a majority."),
+            ),
+            (true, 1) => (
+                Leaders::Same,
+                say!("make-it-happen.result.same", "Only n1 leads: no other part of the cluster has a majority."),
+            ),
+            (false, _) => (
+                Leaders::Other,
+                say!("make-it-happen.result.other", "{winner} wins the next election, and n1 no longer leads.", winner),
+            ),
+            (true, _) => (
+                Leaders::Two,
+                say!(
+                    "make-it-happen.result.two",
+                    "{winner} wins a later term, while n1 hears nothing and still leads its own.",
+                    winner
+                ),
+            ),
         };
-        Choice { id: self.text(), is_right: result == goal, reason }
+        DraftChoice { id: self.text(), is_right: result == goal, reason }
     }
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     let nodes = if level == 1 { 3 } else { 5 };
     let max_affected = usize::from(level) + 1;
-    let (goal, sentence) = draw.pick_once(&GOALS);
+    let (goal, question) = draw.pick_once(&GOALS);
     let mut faults: Vec<Fault> = Vec::new();
     while faults.len() < 4 {
         let mut ids: Vec<NodeId> = NodeId::all(nodes).collect();
@@ -112,12 +137,12 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         }
     }
     let choices = faults.into_iter().map(|fault| fault.judge(nodes, goal)).collect();
-    let text = format!("n1 leads. What makes this happen within a few seconds: {sentence}?");
+    let text = say!("make-it-happen.situation", "n1 leads.") + question();
     let node = |id: NodeId| ExerciseNode {
         term: Some(1),
         is_leader: id == NodeId(1),
         ..ExerciseNode::new(id.to_string(), &[1])
     };
     let nodes = NodeId::all(nodes).map(node).collect();
-    Some(ExerciseQuestion { nodes, ..ExerciseQuestion::new(text, AnswerForm::Several, choices) })
+    Some(Draft { nodes, ..Draft::new(text, AnswerForm::Several, choices) })
 }

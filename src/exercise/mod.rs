@@ -16,6 +16,7 @@ mod any;
 mod availability;
 mod broken_rule;
 mod commit_index;
+mod draft;
 mod draw;
 mod elections;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
@@ -37,11 +38,12 @@ mod snapshots;
 pub mod solver;
 mod split_vote;
 mod what_next;
+mod wording;
 
 use serde::Serialize;
 
 use crate::rng::Rng;
-use crate::scenario::Choice;
+use draft::Draft;
 use draw::Draw;
 
 pub use commit_index::commit_index;
@@ -76,30 +78,27 @@ impl Exercise {
     /// Makes up an exercise. A level outside of 1 to [`MAX_LEVEL`] counts as the nearest one.
     pub fn generate(kind: ExerciseKind, seed: u32, level: u8) -> Exercise {
         let level = level.clamp(1, MAX_LEVEL);
-        let draw_question = match kind {
-            ExerciseKind::LegalLog => logs::draw_legal_log,
-            ExerciseKind::Coexist => logs::draw_coexist,
-            ExerciseKind::WhoCanWin => elections::draw_who_can_win,
-            ExerciseKind::SafeToApply => elections::draw_safe_to_apply,
-            ExerciseKind::CommitIndex => commit_index::draw,
-            ExerciseKind::WhatNext => what_next::draw,
-            ExerciseKind::BrokenRule => broken_rule::draw,
-            ExerciseKind::Linearizable => histories::draw,
-            ExerciseKind::OrderSteps => order_steps::draw,
-            ExerciseKind::MakeItHappen => make_it_happen::draw,
-            ExerciseKind::Availability => availability::draw,
-            ExerciseKind::SplitVote => split_vote::draw,
-        };
-        // Most situations have a boring answer. Then the next attempt draws another one.
-        let attempts = (0..).map(|attempt| Draw::new(Rng::new(u64::from(seed)), kind as u64, level, attempt));
-        let mut questions = attempts.filter_map(|mut draw| draw_question(&mut draw, level));
-        let question = questions.find(|question| is_worth_asking(&question.choices)).expect("the attempts never end");
-        Exercise { kind, seed, level, question }
+        Exercise { kind, seed, level, question: draw_draft(kind, seed, level).into_english() }
     }
 }
 
-/// Whether the answer is not simply "all" or "none".
-fn is_worth_asking(choices: &[Choice]) -> bool {
-    let right = choices.iter().filter(|choice| choice.is_right).count();
-    right > 0 && right < choices.len()
+fn draw_draft(kind: ExerciseKind, seed: u32, level: u8) -> Draft {
+    let draw_question = match kind {
+        ExerciseKind::LegalLog => logs::draw_legal_log,
+        ExerciseKind::Coexist => logs::draw_coexist,
+        ExerciseKind::WhoCanWin => elections::draw_who_can_win,
+        ExerciseKind::SafeToApply => elections::draw_safe_to_apply,
+        ExerciseKind::CommitIndex => commit_index::draw,
+        ExerciseKind::WhatNext => what_next::draw,
+        ExerciseKind::BrokenRule => broken_rule::draw,
+        ExerciseKind::Linearizable => histories::draw,
+        ExerciseKind::OrderSteps => order_steps::draw,
+        ExerciseKind::MakeItHappen => make_it_happen::draw,
+        ExerciseKind::Availability => availability::draw,
+        ExerciseKind::SplitVote => split_vote::draw,
+    };
+    // Most situations have a boring answer. Then the next attempt draws another one.
+    let attempts = (0..).map(|attempt| Draw::new(Rng::new(u64::from(seed)), kind as u64, level, attempt));
+    let mut questions = attempts.filter_map(|mut draw| draw_question(&mut draw, level));
+    questions.find(Draft::is_worth_asking).expect("the attempts never end")
 }

@@ -1,9 +1,11 @@
 //! In which order did this happen? Real Raft nodes try every order.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
-use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, ExerciseQuestion, log_text};
+use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, log_text};
 use super::raft_node::RaftNode;
-use crate::scenario::Choice;
+use super::wording::{Wording, say};
+use crate::types::NodeId;
 
 /// One term: a node wins the election and adds an entry. Then these nodes get its whole log.
 #[derive(Clone, PartialEq, Eq)]
@@ -18,7 +20,7 @@ fn number(place: usize) -> u8 {
 }
 
 /// The logs after these terms. An error says why a node cannot win.
-fn replay(nodes: usize, terms: &[&LeaderTerm]) -> Result<Vec<Vec<u64>>, String> {
+fn replay(nodes: usize, terms: &[&LeaderTerm]) -> Result<Vec<Vec<u64>>, Wording> {
     let mut cluster: Vec<RaftNode> = (0..nodes).map(|place| RaftNode::new(number(place), nodes, 0, &[], "")).collect();
     for (term, LeaderTerm { leader, followers }) in (1..).zip(terms) {
         let log = cluster[*leader].log();
@@ -26,9 +28,13 @@ fn replay(nodes: usize, terms: &[&LeaderTerm]) -> Result<Vec<Vec<u64>>, String> 
         let refuses = |place: &usize| *place != *leader && !cluster[*place].votes_for(number(*leader), term, last);
         let refusing = (0..nodes).filter(refuses).count();
         if (nodes - refusing) * 2 <= nodes {
-            let name = number(*leader);
-            return Err(format!(
-                "n{name} cannot win in term {term}: {refusing} of {nodes} servers have more up-to-date logs."
+            return Err(say!(
+                "order-steps.cannot-win",
+                "{candidate} cannot win in term {term}: {refusing} of {total} servers have more up-to-date logs.",
+                candidate = NodeId(number(*leader)),
+                term,
+                refusing,
+                total = nodes
             ));
         }
         cluster[*leader].lead(1);
@@ -55,24 +61,34 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
     all
 }
 
+fn different_log_text(server: NodeId, log: &[u64]) -> Wording {
+    match log {
+        [] => say!("order-steps.empty-log", "This order leaves {server} with a different log: empty.", server),
+        _ => say!(
+            "order-steps.different-log",
+            "This order leaves {server} with a different log: {log}.",
+            server,
+            log = log_text(log)
+        ),
+    }
+}
+
 /// The choice that the terms happened in this `order`. It is right if they lead to `logs`.
-fn judge(terms: &[LeaderTerm], order: &[usize], logs: &[Vec<u64>]) -> Choice {
+fn judge(terms: &[LeaderTerm], order: &[usize], logs: &[Vec<u64>]) -> DraftChoice {
     let ordered: Vec<&LeaderTerm> = order.iter().map(|place| &terms[*place]).collect();
     let (is_right, reason) = match replay(logs.len(), &ordered) {
         Err(why) => (false, why),
         Ok(result) => match (0..logs.len()).find(|node| result[*node] != logs[*node]) {
-            Some(node) => {
-                (false, format!("This order leaves n{} with a different log: {}.", node + 1, log_text(&result[node])))
-            }
-            None => (true, "This order leads to exactly these logs.".to_string()),
+            Some(node) => (false, different_log_text(NodeId(number(node)), &result[node])),
+            None => (true, say!("order-steps.right", "This order leads to exactly these logs.")),
         },
     };
     let id = order.iter().map(|place| (place + 1).to_string()).collect::<Vec<_>>().join(" ");
-    Choice { id, is_right, reason }
+    DraftChoice { id: Wording::plain(id), is_right, reason }
 }
 
 /// Draws a few terms, shows them shuffled with the logs that they lead to, and offers every order as a choice.
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     let nodes = if level == 1 { 3 } else { 5 };
     let term_count = if level == 3 { 4 } else { 3 };
     let mut terms: Vec<LeaderTerm> = Vec::new();
@@ -95,8 +111,11 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
         leader: number(*leader),
         followers: followers.iter().map(|place| number(*place)).collect(),
     };
-    let text = "All logs were empty. Then these events happened, one in each term. What was their order?";
+    let text = say!(
+        "order-steps.question",
+        "All logs were empty. Then these events happened, one in each term. What was their order?"
+    );
     let nodes = (1..).zip(&logs).map(|(number, log)| ExerciseNode::new(format!("n{number}"), log)).collect();
     let events = terms.iter().map(event).collect();
-    Some(ExerciseQuestion { nodes, events, ..ExerciseQuestion::new(text, AnswerForm::Order, choices) })
+    Some(Draft { nodes, events, ..Draft::new(text, AnswerForm::Order, choices) })
 }

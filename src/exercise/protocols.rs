@@ -1,10 +1,11 @@
 //! Which protocols still serve a client after a fault? A simulated cluster of each one tries.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
-use super::question::{AnswerForm, AnyQuestion, names_of};
+use super::question::{AnswerForm, names_of};
+use super::wording::{Value, Wording, say};
 use crate::playground::open;
 use crate::playground::settings::Settings;
-use crate::scenario::Choice;
 use crate::sim::Refused;
 use crate::types::{NodeId, NodeSet, Span};
 
@@ -26,13 +27,25 @@ enum Protocol {
 impl Protocol {
     const ALL: [Protocol; 4] = [Protocol::Raft, Protocol::MultiPaxos, Protocol::TwoPhaseCommit, Protocol::Eventual];
 
-    /// The name in the settings, and in a sentence.
-    fn names(self) -> (&'static str, &'static str) {
+    /// The name in the settings.
+    fn setting(self) -> &'static str {
         match self {
-            Protocol::Raft => ("raft", "Raft"),
-            Protocol::MultiPaxos => ("multi_paxos", "Multi-Paxos"),
-            Protocol::TwoPhaseCommit => ("two_phase_commit", "two-phase commit"),
-            Protocol::Eventual => ("eventual", "eventual consistency"),
+            Protocol::Raft => "raft",
+            Protocol::MultiPaxos => "multi_paxos",
+            Protocol::TwoPhaseCommit => "two_phase_commit",
+            Protocol::Eventual => "eventual",
+        }
+    }
+
+    /// The name in a choice.
+    fn name(self) -> Value {
+        match self {
+            Protocol::Raft => Value::from("Raft"),
+            Protocol::MultiPaxos => Value::from("Multi-Paxos"),
+            // Translators: It appears only in "With {protocol}".
+            Protocol::TwoPhaseCommit => Value::Translated(say!("protocols.name.two-phase-commit", "two-phase commit")),
+            // Translators: It appears only in "With {protocol}".
+            Protocol::Eventual => Value::Translated(say!("protocols.name.eventual", "eventual consistency")),
         }
     }
 
@@ -42,7 +55,7 @@ impl Protocol {
     fn play(self, servers: u8, side: NodeSet, requests: &[&str]) -> Result<Option<String>, Refused> {
         let is_paxos = self == Protocol::MultiPaxos;
         let mut settings = Settings::default();
-        settings.set("protocol", self.names().0)?;
+        settings.set("protocol", self.setting())?;
         settings.set(if is_paxos { "num_acceptors" } else { "num_nodes" }, &servers.to_string())?;
         if is_paxos {
             settings.set("num_leaders", &PAXOS_LEADERS.to_string())?;
@@ -80,23 +93,38 @@ impl Protocol {
     }
 
     /// Why a client that reaches the servers of `side` is served, or not.
-    fn reason(self, servers: u8, side: NodeSet) -> String {
-        let needs = match self {
-            Protocol::Raft => "Raft needs a majority to elect a leader and to commit",
-            Protocol::MultiPaxos => "Multi-Paxos needs a majority in both of its phases",
-            Protocol::TwoPhaseCommit => "Two-phase commit needs a promise from every server",
+    fn reason(self, servers: u8, side: NodeSet) -> Wording {
+        let count = side.len();
+        match self {
+            Protocol::Raft => say!(
+                "protocols.needs.raft",
+                "Raft needs a majority to elect a leader and to commit, and c1 reaches {count} of {total} servers.",
+                count,
+                total = servers
+            ),
+            Protocol::MultiPaxos => say!(
+                "protocols.needs.multi-paxos",
+                "Multi-Paxos needs a majority in both of its phases, and c1 reaches {count} of {total} servers.",
+                count,
+                total = servers
+            ),
+            Protocol::TwoPhaseCommit => say!(
+                "protocols.needs.two-phase-commit",
+                "Two-phase commit needs a promise from every server, and c1 reaches {count} of {total} servers.",
+                count,
+                total = servers
+            ),
             Protocol::Eventual => {
-                return "Any server answers from its own copy, without waiting for another.".to_string();
+                say!("protocols.needs.eventual", "Any server answers from its own copy, without waiting for another.")
             }
-        };
-        format!("{needs}, and c1 reaches {} of {servers} servers.", side.len())
+        }
     }
 }
 
 const WRITE: &str = "put c1 x 2";
 
 /// c1 reads on its side of a partition, after c2 has tried to write on either side.
-fn draw_read(draw: &mut Draw, servers: u8, side: NodeSet) -> AnyQuestion {
+fn draw_read(draw: &mut Draw, servers: u8, side: NodeSet) -> Draft<Wording> {
     let is_on_same_side = draw.between(0, 2) == 0;
     let rest = NodeSet::first(servers).minus(side);
     // Only the side of c1 is simulated, and a write on the other side cannot reach it.
@@ -111,30 +139,40 @@ fn draw_read(draw: &mut Draw, servers: u8, side: NodeSet) -> AnyQuestion {
         };
         let claim = if draw.coin() { outcome } else { draw.place(3) };
         let result = match (outcome, protocol) {
-            (0, _) => "So the read cannot complete.",
-            (1, Protocol::Eventual) => "The write has succeeded on the other side, so c1 reads the stale value 1.",
-            (1, _) => "The write cannot complete on the other side, so 1 is still the current value.",
-            _ => "The write has succeeded on the same side, so c1 reads 2.",
+            (0, _) => say!("protocols.read.fails", "So the read cannot complete."),
+            (1, Protocol::Eventual) => say!(
+                "protocols.read.stale",
+                "The write has succeeded on the other side, so c1 reads the stale value 1."
+            ),
+            (1, _) => say!(
+                "protocols.read.unchanged",
+                "The write cannot complete on the other side, so 1 is still the current value."
+            ),
+            _ => say!("protocols.read.fresh", "The write has succeeded on the same side, so c1 reads 2."),
         };
-        choices.push(Choice {
-            id: format!("With {}, c1 {}", protocol.names().1, ["gets no value", "reads 1", "reads 2"][claim]),
-            is_right: claim == outcome,
-            reason: format!("{} {result}", protocol.reason(servers, side)),
-        });
+        let id = match claim {
+            0 => say!("protocols.read.no-value", "With {protocol}, c1 gets no value", protocol = protocol.name()),
+            value => {
+                say!("protocols.read.value", "With {protocol}, c1 reads {value}", protocol = protocol.name(), value)
+            }
+        };
+        choices.push(DraftChoice { id, is_right: claim == outcome, reason: protocol.reason(servers, side) + result });
     }
-    let text = format!(
-        "The value of x is 1 on all {servers} servers. Then a lasting partition separates {} from {}. c2 reaches only the \
-         side of {}, and tries to set x to 2. Much later c1, which reaches only the side of {}, reads x. Two-phase commit \
-         runs a read as a transaction on all servers. Which statements are true?",
-        names_of(side),
-        names_of(rest),
-        names_of(if is_on_same_side { side } else { rest }),
-        names_of(side)
+    let text = say!(
+        "protocols.read.question",
+        "The value of x is 1 on all {total} servers. Then a lasting partition separates {one_side} from {other_side}. \
+         c2 reaches only the side of {writer_side}, and tries to set x to 2. Much later c1, which reaches only the \
+         side of {one_side}, reads x. Two-phase commit runs a read as a transaction on all servers. Which statements \
+         are true?",
+        total = servers,
+        one_side = names_of(side),
+        other_side = names_of(rest),
+        writer_side = names_of(if is_on_same_side { side } else { rest })
     );
-    AnyQuestion::new(text, AnswerForm::Several, choices)
+    Draft::new(text, AnswerForm::Several, choices)
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft<Wording>> {
     let servers = draw.pick(if level == 2 { &[4, 5, 6] } else { &[3, 4, 5] });
     let all = NodeSet::first(servers);
     let half = all.len() / 2;
@@ -145,28 +183,45 @@ pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
     }
     let mut choices = Vec::new();
     for protocol in Protocol::ALL {
-        let mut id = format!("With {}", protocol.names().1);
-        if level == 2 {
+        let id = if level == 2 {
             // Each protocol gets a case near its own limit.
             side = match protocol {
                 Protocol::TwoPhaseCommit => draw.subset(all, all_but_one, all_but_one + 1),
                 Protocol::Eventual => draw.subset(all, 1, half),
                 _ => draw.subset(all, half, half + 1),
             };
-            id = format!("{id}, if c1 reaches {}", names_of(side));
-        }
+            say!(
+                "protocols.write.case-with-servers",
+                "With {protocol}, if c1 reaches {servers}",
+                protocol = protocol.name(),
+                servers = names_of(side)
+            )
+        } else {
+            say!("protocols.write.case", "With {protocol}", protocol = protocol.name())
+        };
         let is_right = protocol.play(servers, side, &[WRITE]).expect("these steps are possible").is_some();
-        choices.push(Choice { id, is_right, reason: protocol.reason(servers, side) });
+        choices.push(DraftChoice { id, is_right, reason: protocol.reason(servers, side) });
     }
     let rest = all.minus(side);
     let fault = if level == 2 {
-        "The servers that c1 reaches can talk to each other, and all others are down.".to_string()
+        say!(
+            "protocols.write.others-down",
+            "The servers that c1 reaches can talk to each other, and all others are down."
+        )
     } else if draw.coin() {
-        format!("A lasting partition separates c1 together with {} from {}.", names_of(side), names_of(rest))
+        say!(
+            "protocols.write.partition",
+            "A lasting partition separates c1 together with {one_side} from {other_side}.",
+            one_side = names_of(side),
+            other_side = names_of(rest)
+        )
+    } else if rest.len() == 1 {
+        say!("protocols.write.crash.one", "{server} crashes for good.", server = names_of(rest))
     } else {
-        format!("{} for good.", names_of(rest) + if rest.len() == 1 { " crashes" } else { " crash" })
+        say!("protocols.write.crash.several", "{servers} crash for good.", servers = names_of(rest))
     };
-    let text =
-        format!("The servers n1 to n{servers} keep the same data. {fault} In which cases does a write of c1 succeed?");
-    Some(AnyQuestion::new(text, AnswerForm::Several, choices))
+    let cluster =
+        say!("protocols.write.cluster", "The servers n1 to {last} keep the same data.", last = NodeId(servers));
+    let text = cluster + fault + say!("protocols.write.question", "In which cases does a write of c1 succeed?");
+    Some(Draft::new(text, AnswerForm::Several, choices))
 }

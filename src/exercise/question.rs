@@ -4,9 +4,9 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
-use crate::protocol::listed;
+use super::wording::{Value, Wording, list, say};
 use crate::scenario::Choice;
-use crate::types::NodeSet;
+use crate::types::{ClientId, NodeId, NodeSet};
 
 /// A situation, and a question about it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -146,14 +146,6 @@ pub enum ExerciseEvent {
 }
 
 impl ExerciseQuestion {
-    /// A question without a situation.
-    pub(super) fn new(text: impl Into<String>, form: AnswerForm, choices: Vec<Choice>) -> ExerciseQuestion {
-        let nodes = Vec::new();
-        let events = Vec::new();
-        let requests = Vec::new();
-        ExerciseQuestion { text: text.into(), form, nodes, events, requests, choices }
-    }
-
     /// The right choices.
     pub fn answer(&self) -> Vec<&str> {
         self.choices.iter().filter(|choice| choice.is_right).map(|choice| choice.id.as_str()).collect()
@@ -168,72 +160,147 @@ impl ExerciseNode {
 }
 
 /// A log as text: `1 1 3`. A dash stands for a missing entry.
-pub(super) fn log_text(log: &[u64]) -> String {
+pub(super) fn log_text(log: &[u64]) -> Wording {
+    if log.is_empty() {
+        // Translators: The answer that a log has no entries.
+        return say!("log.empty", "empty");
+    }
     let entry = |term: &u64| if *term == 0 { "-".to_string() } else { term.to_string() };
-    if log.is_empty() { "empty".to_string() } else { log.iter().map(entry).collect::<Vec<_>>().join(" ") }
+    Wording::plain(log.iter().map(entry).collect::<Vec<_>>().join(" "))
 }
 
 /// The names of these servers: `n1, n2 and n3`.
-pub(super) fn server_names(servers: &[u8]) -> String {
-    listed(servers.iter().map(|server| format!("n{server}")))
+pub(super) fn server_names(servers: &[u8]) -> Value {
+    list(servers.iter().copied().map(NodeId))
 }
 
 /// The same for a set.
-pub(super) fn names_of(servers: NodeSet) -> String {
-    listed(servers.iter())
+pub(super) fn names_of(servers: NodeSet) -> Value {
+    list(servers.iter())
 }
 
-/// The events that concern a single node call it n1, as every exercise does.
+impl ExerciseEvent {
+    /// The events that concern a single node call it n1, as every exercise does.
+    pub(super) fn wording(&self) -> Wording {
+        match self {
+            ExerciseEvent::VoteRequest { from, term, last, granted } => {
+                vote_request_text(NodeId(*from), *term, *last, *granted)
+            }
+            ExerciseEvent::Append { from, term, after, entries, log } => {
+                let afterward = log.as_deref().map(afterward_text).unwrap_or_default();
+                append_text(NodeId(*from), *term, *after, entries) + afterward
+            }
+            ExerciseEvent::Restart => say!("event.crash-and-restart", "n1 crashes and restarts."),
+            ExerciseEvent::Term { leader, followers } => term_text(NodeId(*leader), followers),
+            ExerciseEvent::ClientRequest { client, is_read: true } => {
+                say!("event.read", "{client} sends a read.", client = ClientId(*client))
+            }
+            ExerciseEvent::ClientRequest { client, is_read: false } => {
+                say!("event.write", "{client} sends a write.", client = ClientId(*client))
+            }
+            ExerciseEvent::Down { servers } => match servers[..] {
+                [one] => say!("event.crash.one", "{server} crashes.", server = NodeId(one)),
+                _ => say!("event.crash.several", "{servers} crash.", servers = server_names(servers)),
+            },
+            ExerciseEvent::Up { servers } => match servers[..] {
+                [one] => say!("event.restart.one", "{server} restarts.", server = NodeId(one)),
+                _ => say!("event.restart.several", "{servers} restart.", servers = server_names(servers)),
+            },
+            // Translators: It is a request for a vote.
+            ExerciseEvent::Request { from, to } => say!(
+                "event.request-arrives",
+                "The request of {candidate} arrives at {voter}.",
+                candidate = NodeId(*from),
+                voter = NodeId(*to)
+            ),
+            ExerciseEvent::Timer { server, after } => {
+                say!(
+                    "event.timer",
+                    "The timer of {server} runs out after {time} ms.",
+                    server = NodeId(*server),
+                    time = after
+                )
+            }
+        }
+    }
+}
+
+fn vote_request_text(candidate: NodeId, term: u64, (index, last_term): (u64, u64), is_granted: bool) -> Wording {
+    let request = say!("event.vote.request", "{candidate} asks n1 for a vote in term {term}.", candidate, term);
+    let log = match index {
+        0 => say!("event.vote.empty-log", "The candidate's log is empty."),
+        _ => say!(
+            "event.vote.last-entry",
+            "The candidate's log ends with entry {index} of term {term}.",
+            index,
+            term = last_term
+        ),
+    };
+    let reply = if is_granted {
+        say!("event.vote.granted", "n1 grants the vote.")
+    } else {
+        say!("event.vote.refused", "n1 refuses.")
+    };
+    request + log + reply
+}
+
+fn append_text(leader: NodeId, term: u64, (previous, previous_term): (u64, u64), entries: &[u64]) -> Wording {
+    let sent = match entries {
+        [entry_term] => say!(
+            "event.append.one",
+            "{leader}, the leader of term {term}, sends n1 entry {index} of term {entry_term}.",
+            leader,
+            term,
+            index = previous + 1,
+            entry_term
+        ),
+        _ => say!(
+            "event.append.several",
+            "{leader}, the leader of term {term}, sends n1 entries {indexes}, of terms {entry_terms}.",
+            leader,
+            term,
+            indexes = list((previous + 1..).take(entries.len())),
+            entry_terms = list(entries)
+        ),
+    };
+    let position = match (previous, entries.len()) {
+        (0, _) => return sent,
+        (index, 1) => say!(
+            "event.append.follows.one",
+            "In the leader's log, it follows entry {index} of term {term}.",
+            index,
+            term = previous_term
+        ),
+        (index, _) => say!(
+            "event.append.follows.several",
+            "In the leader's log, they follow entry {index} of term {term}.",
+            index,
+            term = previous_term
+        ),
+    };
+    sent + position
+}
+
+fn afterward_text(log: &[u64]) -> Wording {
+    match log {
+        [] => say!("event.afterward.empty", "Afterward, n1's log is empty."),
+        [term] => say!("event.afterward.one", "Afterward, n1 has one entry, of term {term}.", term),
+        _ => say!("event.afterward.several", "Afterward, n1's entries have the terms {log}.", log = log_text(log)),
+    }
+}
+
+fn term_text(leader: NodeId, followers: &[u8]) -> Wording {
+    let copies = match *followers {
+        [] => say!("event.term.copies.none", "No other server gets its log."),
+        [one] => say!("event.term.copies.one", "{follower} gets its log.", follower = NodeId(one)),
+        _ => say!("event.term.copies.several", "{followers} get its log.", followers = server_names(followers)),
+    };
+    say!("event.term.won", "{leader} wins an election and adds an entry.", leader) + copies
+}
+
 impl fmt::Display for ExerciseEvent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            ExerciseEvent::VoteRequest { from, term, last: (index, last_term), granted } => {
-                write!(f, "n{from} asks n1 for a vote in term {term}. ")?;
-                match index {
-                    0 => f.write_str("The candidate's log is empty. ")?,
-                    _ => write!(f, "The candidate's log ends with entry {index} of term {last_term}. ")?,
-                }
-                f.write_str(if *granted { "n1 grants the vote." } else { "n1 refuses." })
-            }
-            ExerciseEvent::Append { from, term, after: (index, after_term), entries, log } => {
-                let places = listed((index + 1..).zip(entries).map(|(place, _)| place));
-                let terms = listed(entries);
-                let (sent, follows) = match entries.len() {
-                    1 => (format!("entry {places} of term {terms}"), "it follows"),
-                    _ => (format!("entries {places}, of terms {terms}"), "they follow"),
-                };
-                write!(f, "n{from}, the leader of term {term}, sends n1 {sent}.")?;
-                if *index > 0 {
-                    write!(f, " In the leader's log, {follows} entry {index} of term {after_term}.")?;
-                }
-                match log.as_deref() {
-                    None => Ok(()),
-                    Some([]) => f.write_str(" Afterward, n1's log is empty."),
-                    Some([term]) => write!(f, " Afterward, n1 has one entry, of term {term}."),
-                    Some(log) => write!(f, " Afterward, n1's entries have the terms {}.", log_text(log)),
-                }
-            }
-            ExerciseEvent::Restart => f.write_str("n1 crashes and restarts."),
-            ExerciseEvent::Term { leader, followers } => {
-                let (names, get) = match followers.len() {
-                    0 => ("No other server".to_string(), "gets"),
-                    1 => (server_names(followers), "gets"),
-                    _ => (server_names(followers), "get"),
-                };
-                write!(f, "n{leader} wins an election and adds an entry. {names} {get} its log.")
-            }
-            ExerciseEvent::ClientRequest { client, is_read } => {
-                write!(f, "c{client} sends a {}.", if *is_read { "read" } else { "write" })
-            }
-            ExerciseEvent::Down { servers } => {
-                write!(f, "{} {}.", server_names(servers), if servers.len() == 1 { "crashes" } else { "crash" })
-            }
-            ExerciseEvent::Up { servers } => {
-                write!(f, "{} {}.", server_names(servers), if servers.len() == 1 { "restarts" } else { "restart" })
-            }
-            ExerciseEvent::Request { from, to } => write!(f, "The request of n{from} arrives at n{to}."),
-            ExerciseEvent::Timer { server, after } => write!(f, "The timer of n{server} runs out after {after} ms."),
-        }
+        self.wording().fmt(f)
     }
 }
 
@@ -255,11 +322,6 @@ pub struct AnyQuestion {
 }
 
 impl AnyQuestion {
-    /// A question without a situation.
-    pub(super) fn new(text: String, form: AnswerForm, choices: Vec<Choice>) -> AnyQuestion {
-        AnyQuestion { text, form, nodes: Vec::new(), events: Vec::new(), requests: Vec::new(), choices }
-    }
-
     /// The right choices.
     pub fn answer(&self) -> Vec<&str> {
         self.choices.iter().filter(|choice| choice.is_right).map(|choice| choice.id.as_str()).collect()

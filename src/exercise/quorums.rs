@@ -1,11 +1,12 @@
 //! Which groups of servers are a quorum while the members change? Real nodes count the votes and the copies.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
-use super::question::{AnswerForm, AnyQuestion, names_of};
+use super::question::{AnswerForm, names_of};
 use super::raft_node::RaftNode;
+use super::wording::{Wording, say};
 use crate::protocol::InitialMembers;
 use crate::quorum::majority;
-use crate::scenario::Choice;
 use crate::types::{NodeId, NodeSet};
 
 const CHOICES: usize = 5;
@@ -22,54 +23,91 @@ fn elects(members: InitialMembers, group: NodeSet) -> bool {
     candidate.is_some_and(|candidate| RaftNode::with_members(candidate, members, members).campaign(group))
 }
 
-/// A sentence about how many of these voters a group has. `which` is what it calls them.
-fn tally_text(group: NodeSet, voters: NodeSet, which: &str) -> String {
-    let has = group.and(voters).len();
-    let all = voters.len();
-    format!("The group has {has} of the {all} {which}, and a majority is {}.", majority(all))
+/// The voters that a tally is about.
+#[derive(Clone, Copy)]
+enum Among {
+    Voters,
+    OldVoters,
+    NewVoters,
+}
+
+/// A sentence about how many of these voters a group has.
+fn tally_text(group: NodeSet, voters: NodeSet, among: Among) -> Wording {
+    let count = group.and(voters).len();
+    let total = voters.len();
+    let majority = majority(total);
+    match among {
+        Among::Voters => say!(
+            "quorum.tally.voters",
+            "The group has {count} of the {total} voters, and a majority is {majority}.",
+            count,
+            total,
+            majority
+        ),
+        Among::OldVoters => say!(
+            "quorum.tally.old-voters",
+            "The group has {count} of the {total} old voters, and a majority is {majority}.",
+            count,
+            total,
+            majority
+        ),
+        Among::NewVoters => say!(
+            "quorum.tally.new-voters",
+            "The group has {count} of the {total} new voters, and a majority is {majority}.",
+            count,
+            total,
+            majority
+        ),
+    }
 }
 
 /// Asks about several sets of servers. `judge` draws one, and says whether it is right and why.
-fn ask(text: String, judge: &mut dyn FnMut() -> (NodeSet, bool, String)) -> Option<AnyQuestion> {
-    let mut choices: Vec<Choice> = Vec::new();
+fn ask(text: Wording, judge: &mut dyn FnMut() -> (NodeSet, bool, Wording)) -> Option<Draft<Wording>> {
+    let mut choices: Vec<DraftChoice> = Vec::new();
     for _ in 0..4 * CHOICES {
         let (servers, is_right, reason) = judge();
-        let id = names_of(servers);
+        // Translators: A choice that is only a list of servers.
+        let id = say!("quorum.group", "{servers}", servers = names_of(servers));
         if choices.iter().all(|choice| choice.id != id) {
-            choices.push(Choice { id, is_right, reason });
+            choices.push(DraftChoice { id, is_right, reason });
         }
         if choices.len() == CHOICES {
-            return Some(AnyQuestion::new(text, AnswerForm::Several, choices));
+            return Some(Draft::new(text, AnswerForm::Several, choices));
         }
     }
     None
 }
 
-fn draw_learners(draw: &mut Draw) -> Option<AnyQuestion> {
+fn draw_learners(draw: &mut Draw) -> Option<Draft<Wording>> {
     let voters = NodeSet::first(draw.pick(&[3, 4, 5]));
     let all = NodeSet::first(u8::try_from(voters.len() + 2).ok()?);
     let members = InitialMembers { learners: all.minus(voters), ..only(voters) };
-    let text = format!(
-        "{} are voters, and {} are learners. All logs are equal. Which of these groups can elect a leader without any other \
-         server?",
-        names_of(voters),
-        names_of(members.learners)
+    let text = say!(
+        "quorum.learners.question",
+        "{voters} are voters, and {learners} are learners. All logs are equal. Which of these groups can elect a \
+         leader without any other server?",
+        voters = names_of(voters),
+        learners = names_of(members.learners)
     );
     let needed = majority(voters.len());
     ask(text, &mut || {
         let group = draw.subset(all, needed, needed + 1);
-        let learners = if group.minus(voters).is_empty() { "" } else { " Learners do not count." };
-        (group, elects(members, group), tally_text(group, voters, "voters") + learners)
+        let mut reason = tally_text(group, voters, Among::Voters);
+        if !group.minus(voters).is_empty() {
+            reason += say!("quorum.learners.not-counted", "Learners do not count.");
+        }
+        (group, elects(members, group), reason)
     })
 }
 
-fn draw_direct_changes(draw: &mut Draw) -> Option<AnyQuestion> {
+fn draw_direct_changes(draw: &mut Draw) -> Option<Draft<Wording>> {
     let size = draw.pick(&[3, 4, 5]);
     let old = NodeSet::first(size);
-    let text = format!(
-        "The voters are {}. Suppose that the cluster switches directly to a new configuration, without joint consensus. For \
-         which of these new sets of voters can an old and a new majority have no server in common?",
-        names_of(old)
+    let text = say!(
+        "quorum.direct.question",
+        "The voters are {voters}. Suppose that the cluster switches directly to a new configuration, without joint \
+         consensus. For which of these new sets of voters can an old and a new majority have no server in common?",
+        voters = names_of(old)
     );
     let needed = majority(old.len());
     ask(text, &mut || {
@@ -85,19 +123,26 @@ fn draw_direct_changes(draw: &mut Draw) -> Option<AnyQuestion> {
         let other = new.minus(one);
         let is_right = elects(only(old), one) && elects(only(new), other);
         let reason = if is_right {
-            format!("{} are an old majority, while {} are a new one.", names_of(one), names_of(other))
+            say!(
+                "quorum.direct.disjoint",
+                "{old} are an old majority, while {new} are a new one.",
+                old = names_of(one),
+                new = names_of(other)
+            )
         } else {
-            format!(
-                "An old majority needs {needed} servers and a new one needs {}, but there are only {} in all.",
-                majority(new.len()),
-                old.or(new).len()
+            say!(
+                "quorum.direct.overlap",
+                "An old majority needs {old} servers and a new one needs {new}, but there are only {total} in all.",
+                old = needed,
+                new = majority(new.len()),
+                total = old.or(new).len()
             )
         };
         (new, is_right, reason)
     })
 }
 
-fn draw_joint(draw: &mut Draw) -> Option<AnyQuestion> {
+fn draw_joint(draw: &mut Draw) -> Option<Draft<Wording>> {
     let is_joint = draw.pick_once(&[true, true, false]);
     let size = draw.pick(&[3, 3, 4, 5]);
     let old = NodeSet::first(size);
@@ -106,15 +151,29 @@ fn draw_joint(draw: &mut Draw) -> Option<AnyQuestion> {
     let staying = draw.subset(if is_joint { old } else { old.without(LEADER) }, 1, u32::from(size) - 1);
     let new = staying.or(all.minus(old));
     let joint = InitialMembers { outgoing: old, ..only(new) };
-    let (before, latest, name) = if is_joint { (only(old), joint, "joint") } else { (joint, only(new), "new") };
-    let text = format!(
-        "The old voters are {}, and the new ones are {}. The latest configuration in the log of the leader n1 is the {name} \
-         one, which is not committed yet. Then n1 appends an entry. Which of these groups are enough to commit it, if only \
-         they store it?",
-        names_of(old),
-        names_of(new)
+    let (before, latest) = if is_joint { (only(old), joint) } else { (joint, only(new)) };
+    let voters = say!(
+        "quorum.joint.voters",
+        "The old voters are {old}, and the new ones are {new}.",
+        old = names_of(old),
+        new = names_of(new)
     );
-    ask(text, &mut || {
+    let configuration = if is_joint {
+        say!(
+            "quorum.joint.latest-is-joint",
+            "The latest configuration in the log of the leader n1 is the joint one, which is not committed yet."
+        )
+    } else {
+        say!(
+            "quorum.joint.latest-is-new",
+            "The latest configuration in the log of the leader n1 is the new one, which is not committed yet."
+        )
+    };
+    let question = say!(
+        "quorum.joint.question",
+        "Then n1 appends an entry. Which of these groups are enough to commit it, if only they store it?"
+    );
+    ask(voters + configuration + question, &mut || {
         let group = draw.subset(all.without(LEADER), 2, u32::from(size)).with(LEADER);
         let mut leader = RaftNode::with_members(LEADER, before, latest);
         leader.lead(1);
@@ -123,16 +182,19 @@ fn draw_joint(draw: &mut Draw) -> Option<AnyQuestion> {
             committed = leader.hear_match(follower.0, 2);
         }
         let rest = if is_joint {
-            tally_text(group, old, "old voters") + " It needs both majorities."
+            tally_text(group, old, Among::OldVoters) + say!("quorum.joint.both", "It needs both majorities.")
         } else {
-            "A configuration applies as soon as it is in the log, so only new voters count, and n1 is not one of them."
-                .to_string()
+            say!(
+                "quorum.joint.only-new",
+                "A configuration applies as soon as it is in the log, so only new voters count, and n1 is not one \
+                 of them."
+            )
         };
-        (group, committed >= 2, format!("{} {rest}", tally_text(group, new, "new voters")))
+        (group, committed >= 2, tally_text(group, new, Among::NewVoters) + rest)
     })
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft<Wording>> {
     match level {
         1 => draw_learners(draw),
         2 => draw_direct_changes(draw),

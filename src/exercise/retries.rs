@@ -1,10 +1,11 @@
 //! What happens to a request that is in the log twice? A real node applies the entries, with sessions or without.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
-use super::question::{AnswerForm, AnyQuestion};
+use super::question::AnswerForm;
 use super::raft_node::{ApplyResult, RaftNode};
+use super::wording::{Wording, say};
 use crate::kv::{Command, Request};
-use crate::scenario::Choice;
 use crate::types::ClientId;
 
 /// One for each entry. None of them looks like a serial number.
@@ -46,27 +47,41 @@ fn apply(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) -> (Vec<Ap
 }
 
 /// Why the entry at this place has this result.
-fn explain(log: &[LoggedRequest], place: usize, result: ApplyResult) -> String {
+fn explain(log: &[LoggedRequest], place: usize, result: ApplyResult) -> Wording {
     let LoggedRequest { client, value, .. } = log[place];
     let index = place + 1;
     let first = log.iter().position(|request| *request == log[place]).unwrap_or(place) + 1;
     let effect = match (result, value) {
         (ApplyResult::Repeated { is_ok }, _) => {
-            let reply = if is_ok { "a success" } else { "a failure" };
-            return format!(
-                "Entry {index} repeats entry {first}, so it is not executed. The session still holds the reply, {reply}."
-            );
+            let reply = if is_ok {
+                say!("retry.repeats.success", "The session still holds the reply, a success.")
+            } else {
+                say!("retry.repeats.failure", "The session still holds the reply, a failure.")
+            };
+            say!("retry.repeats", "Entry {index} repeats entry {first}, so it is not executed.", index, first) + reply
         }
-        (ApplyResult::Outdated, _) => {
-            return format!("Entry {index} is not executed, since c{client}'s session holds a higher serial number.");
+        (ApplyResult::Outdated, _) => say!(
+            "retry.outdated",
+            "Entry {index} is not executed, since {client}'s session holds a higher serial number.",
+            index,
+            client = ClientId(client)
+        ),
+        (ApplyResult::Executed { is_ok: true }, 0) => say!("retry.deletes", "Entry {index} deletes x.", index),
+        (ApplyResult::Executed { is_ok: true }, _) => {
+            say!("retry.sets", "Entry {index} sets x to {value}.", index, value)
         }
-        (ApplyResult::Executed { is_ok: true }, 0) => "deletes x".to_string(),
-        (ApplyResult::Executed { is_ok: true }, _) => format!("sets x to {value}"),
-        (ApplyResult::Executed { is_ok: false }, 0) => "fails, since x has no value at that point".to_string(),
-        (ApplyResult::Executed { is_ok: false }, _) => "fails, since x has a value at that point".to_string(),
+        (ApplyResult::Executed { is_ok: false }, 0) => {
+            say!("retry.delete-fails", "Entry {index} fails, since x has no value at that point.", index)
+        }
+        (ApplyResult::Executed { is_ok: false }, _) => {
+            say!("retry.put-fails", "Entry {index} fails, since x has a value at that point.", index)
+        }
     };
-    let again = if first < index { "Without sessions, a retry is executed like a new request. " } else { "" };
-    format!("{again}Entry {index} {effect}.")
+    let is_executed_again = first < index && matches!(result, ApplyResult::Executed { .. });
+    if is_executed_again {
+        return say!("retry.executed-again", "Without sessions, a retry is executed like a new request.") + effect;
+    }
+    effect
 }
 
 fn draw_log(draw: &mut Draw, level: u8) -> Vec<LoggedRequest> {
@@ -93,7 +108,7 @@ fn draw_log(draw: &mut Draw, level: u8) -> Vec<LoggedRequest> {
 }
 
 /// A choice for each entry: is its reply a success? `None` if the answer does not depend on whether there are sessions.
-fn reply_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) -> Option<Vec<Choice>> {
+fn reply_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) -> Option<Vec<DraftChoice>> {
     let (results, _) = apply(log, has_sessions, overwrites);
     let (other_results, _) = apply(log, !has_sessions, overwrites);
     let succeeds =
@@ -105,16 +120,16 @@ fn reply_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool) ->
 
     let mut choices = Vec::new();
     for (place, result) in results.iter().enumerate() {
-        let id = format!("entry {}", place + 1);
+        let id = say!("retry.entry", "entry {index}", index = place + 1);
         let reason = explain(log, place, *result);
-        choices.push(Choice { id, is_right: succeeds(*result), reason });
+        choices.push(DraftChoice { id, is_right: succeeds(*result), reason });
     }
     Some(choices)
 }
 
 /// A choice for each value in the log: does x end up with it? `None` if the answer does not depend on whether there are
 /// sessions, or is too easy for the level.
-fn value_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool, level: u8) -> Option<Vec<Choice>> {
+fn value_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool, level: u8) -> Option<Vec<DraftChoice>> {
     let (results, final_value) = apply(log, has_sessions, overwrites);
     let (_, other_value) = apply(log, !has_sessions, overwrites);
     let sessions_matter = final_value != other_value;
@@ -128,42 +143,57 @@ fn value_choices(log: &[LoggedRequest], has_sessions: bool, overwrites: bool, le
     let mut choices = Vec::new();
     for value in [0].into_iter().chain(VALUES) {
         let Some(last_with_value) = log.iter().rposition(|request| request.value == value) else { continue };
-        let id = if value == 0 { "none".to_string() } else { value.to_string() };
+        // Translators: The answer that x has no value.
+        let id = if value == 0 { say!("retry.no-value", "none") } else { Wording::plain(value) };
         let is_right = value == final_value;
 
         let place = if is_right { last_change } else { last_with_value };
         let effect = explain(log, place, results[place]);
-        let reason = format!("{effect} The last change to x comes from entry {}.", last_change + 1);
-        choices.push(Choice { id, is_right, reason });
+        let reason = effect
+            + say!("retry.last-change", "The last change to x comes from entry {index}.", index = last_change + 1);
+        choices.push(DraftChoice { id, is_right, reason });
     }
     Some(choices)
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<AnyQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft<Wording>> {
     let has_sessions = level == 3 || draw.pick_once(&[true, true, false]);
     let overwrites = level == 1;
     let log = draw_log(draw, level);
 
     let (form, question, choices) = if level == 2 {
         let choices = reply_choices(&log, has_sessions, overwrites)?;
-        (AnswerForm::Several, "For which entries is the reply to the client a success?", choices)
+        (
+            AnswerForm::Several,
+            say!("retry.question.replies", "For which entries is the reply to the client a success?"),
+            choices,
+        )
     } else {
         let choices = value_choices(&log, has_sessions, overwrites, level)?;
-        (AnswerForm::One, "Which value does x have in the end?", choices)
+        (AnswerForm::One, say!("retry.question.value", "Which value does x have in the end?"), choices)
     };
 
-    let sessions = if has_sessions { "a session for each client" } else { "no sessions" };
-    let rule = if overwrites {
-        "A put overwrites the value."
+    let sessions = if has_sessions {
+        say!("retry.sessions", "The state machine keeps a session for each client.")
     } else {
-        "A put fails if x has a value, and a delete fails if it has none."
+        say!("retry.no-sessions", "The state machine keeps no sessions.")
     };
-    let text = format!(
-        "These entries are committed, and x has no value before them. {rule} The state machine keeps {sessions}. {question}"
-    );
+    let rule = if overwrites {
+        say!("retry.put-overwrites", "A put overwrites the value.")
+    } else {
+        say!("retry.put-can-fail", "A put fails if x has a value, and a delete fails if it has none.")
+    };
+    let situation = say!("retry.situation", "These entries are committed, and x has no value before them.");
+    let text = situation + rule + sessions + question;
 
     let event = |request: &LoggedRequest| {
-        format!("c{}, serial number {}: {}.", request.client, request.serial, request.command())
+        say!(
+            "retry.event",
+            "{client}, serial number {serial}: {command}.",
+            client = ClientId(request.client),
+            serial = request.serial,
+            command = request.command()
+        )
     };
-    Some(AnyQuestion { events: log.iter().map(event).collect(), ..AnyQuestion::new(text, form, choices) })
+    Some(Draft { events: log.iter().map(event).collect(), ..Draft::new(text, form, choices) })
 }

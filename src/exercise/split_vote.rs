@@ -1,14 +1,15 @@
 //! Which server wins an election, or does none? Real Raft nodes cast the votes.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
-use super::question::{AnswerForm, ExerciseEvent, ExerciseQuestion, server_names};
+use super::elections::{enough_votes_text, too_few_votes_text};
+use super::question::{AnswerForm, ExerciseEvent, server_names};
 use super::raft_node::RaftNode;
-use crate::scenario::Choice;
+use super::wording::{Wording, say};
+use crate::types::NodeId;
 
 /// How long a message takes, in milliseconds.
 const LATENCY: u64 = 10;
-/// The choice that no server wins.
-const TIE: &str = "no server";
 
 /// The votes for each candidate. `requests` has a candidate and a voter for each request, in the order of arrival.
 fn votes(servers: u8, candidates: &[u8], requests: &[(u8, u8)]) -> Vec<(u8, Vec<u8>)> {
@@ -25,38 +26,46 @@ fn votes(servers: u8, candidates: &[u8], requests: &[(u8, u8)]) -> Vec<(u8, Vec<
 }
 
 /// Asks which of `choices` wins. Those that are no candidates have voted for another server.
-fn question(
-    text: String,
-    servers: u8,
-    choices: &[u8],
-    votes: &[(u8, Vec<u8>)],
-    events: Vec<ExerciseEvent>,
-) -> ExerciseQuestion {
+fn question(text: Wording, servers: u8, choices: &[u8], votes: &[(u8, Vec<u8>)], events: Vec<ExerciseEvent>) -> Draft {
     let majority = usize::from(servers / 2 + 1);
     let winner = votes.iter().find(|(_, votes)| votes.len() >= majority);
     let choice = |server: &u8| {
+        let name = NodeId(*server).to_string();
         let reason = match votes.iter().find(|(candidate, _)| candidate == server) {
-            Some((_, votes)) if votes.len() >= majority => {
-                format!("{} vote for n{server}. {majority} of {servers} votes are enough.", server_names(votes))
+            Some((_, votes)) => {
+                let voters: Vec<String> = votes.iter().map(|voter| NodeId(*voter).to_string()).collect();
+                if voters.len() >= majority {
+                    enough_votes_text(&name, &voters, usize::from(servers))
+                } else {
+                    too_few_votes_text(&name, &voters, majority)
+                }
             }
-            Some((_, votes)) if votes.len() == 1 => {
-                format!("n{server} gets only its own vote, and it needs {majority}.")
-            }
-            Some((_, votes)) => format!("{} vote for n{server}, and it needs {majority}.", server_names(votes)),
-            None => format!("n{server} gets a request before its own timer runs out, and votes for another server."),
+            None => say!(
+                "split-vote.no-candidate",
+                "{server} gets a request before its own timer runs out, and votes for another server.",
+                server = &name
+            ),
         };
-        Choice { id: format!("n{server}"), is_right: winner.is_some_and(|(winner, _)| winner == server), reason }
+        DraftChoice { id: Wording::plain(name), is_right: winner.is_some_and(|(winner, _)| winner == server), reason }
     };
-    let tie = Choice {
-        id: TIE.to_string(),
+    let tie = DraftChoice {
+        // Translators: The answer that no server wins the election.
+        id: say!("split-vote.tie", "no server"),
         is_right: winner.is_none(),
         reason: match winner {
-            Some((winner, _)) => format!("n{winner} gets a majority of the votes."),
-            None => format!("No candidate gets {majority} of {servers} votes. The next term brings a new election."),
+            Some((winner, _)) => {
+                say!("split-vote.winner", "{winner} gets a majority of the votes.", winner = NodeId(*winner))
+            }
+            None => say!(
+                "split-vote.no-winner",
+                "No candidate gets {majority} of {total} votes. The next term brings a new election.",
+                majority,
+                total = servers
+            ),
         },
     };
     let choices = choices.iter().map(choice).chain([tie]).collect();
-    ExerciseQuestion { events, ..ExerciseQuestion::new(text, AnswerForm::One, choices) }
+    Draft { events, ..Draft::new(text, AnswerForm::One, choices) }
 }
 
 /// A request from each candidate to each voter, in the order of the candidates.
@@ -65,7 +74,7 @@ fn all_requests(candidates: &[u8], voters: &[u8]) -> Vec<(u8, u8)> {
 }
 
 /// Two servers ask for votes, and their requests arrive in any order.
-fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
+fn draw_requests(draw: &mut Draw) -> Draft {
     let servers = draw.pick(&[4, 5]);
     let mut all: Vec<u8> = (1..=servers).collect();
     draw.shuffle(&mut all);
@@ -73,10 +82,12 @@ fn draw_requests(draw: &mut Draw) -> ExerciseQuestion {
     candidates.sort_unstable();
     let mut requests = all_requests(candidates, voters);
     draw.shuffle(&mut requests);
-    let text = format!(
-        "The servers n1 to n{servers} elect a leader. {} ask for votes in the same term. Their requests arrive in this order. \
-         Which server wins?",
-        server_names(candidates)
+    let text = say!(
+        "split-vote.question.requests",
+        "The servers n1 to {last} elect a leader. {candidates} ask for votes in the same term. Their requests arrive \
+         in this order. Which server wins?",
+        last = NodeId(servers),
+        candidates = server_names(candidates)
     );
     let events = requests.iter().map(|(from, to)| ExerciseEvent::Request { from: *from, to: *to }).collect();
     question(text, servers, candidates, &votes(servers, candidates, &requests), events)
@@ -91,7 +102,7 @@ struct Timer {
 
 /// Some servers have crashed, and the timers of the others run out. Several can run out before the first request
 /// arrives.
-fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+fn draw_timers(draw: &mut Draw, level: u8) -> Option<Draft> {
     let servers = if level == 2 { draw.between(3, 5) } else { draw.between(5, 7) };
     let servers = u8::try_from(servers).ok()?;
     let max_down = if level == 2 { 1 } else { 3 };
@@ -122,19 +133,32 @@ fn draw_timers(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
     let requests = all_requests(candidates, voters);
     let events = timers.iter().map(|&Timer { server, after }| ExerciseEvent::Timer { server, after }).collect();
     let crashed: Vec<u8> = (1..=down).collect();
-    let text = format!(
-        "Of the servers n1 to n{servers}, {} crashed. Unless something resets them, the timers of the others run out after \
-         these times. A message takes {LATENCY} ms. Which server wins the first election?",
-        if down == 1 { "n1 has".to_string() } else { format!("{} have", server_names(&crashed)) }
+    let last = NodeId(servers);
+    let mut text = match down {
+        1 => say!("split-vote.crashed.one", "Of the servers n1 to {last}, n1 has crashed.", last),
+        _ => say!(
+            "split-vote.crashed.several",
+            "Of the servers n1 to {last}, {servers} have crashed.",
+            last,
+            servers = server_names(&crashed)
+        ),
+    };
+    text += say!(
+        "split-vote.question.timers",
+        "Unless something resets them, the timers of the others run out after these times. A message takes {latency} \
+         ms. Which server wins the first election?",
+        latency = LATENCY
     );
     Some(question(text, servers, &up, &votes(servers, candidates, &requests), events))
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     if level == 1 {
         return Some(draw_requests(draw));
     }
     let wants_tie = draw.pick_once(&[true, false]);
     let question = draw_timers(draw, level)?;
-    (question.answer().contains(&TIE) == wants_tie).then_some(question)
+    // The last choice is that no server wins.
+    let is_tie = question.choices.last()?.is_right;
+    (is_tie == wants_tie).then_some(question)
 }

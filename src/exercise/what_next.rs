@@ -1,10 +1,11 @@
 //! What a follower does with a message. A real follower gets it.
 
+use super::draft::{Draft, DraftChoice};
 use super::draw::Draw;
 use super::past::draw_past;
-use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, ExerciseQuestion, log_text};
+use super::question::{AnswerForm, ExerciseEvent, ExerciseNode, log_text};
 use super::raft_node::{RaftNode, Reaction};
-use crate::scenario::Choice;
+use super::wording::{Wording, say};
 
 /// The size of the cluster.
 const NODES: usize = 5;
@@ -21,9 +22,9 @@ struct Situation {
 }
 
 impl Situation {
-    /// What n1 has afterwards if it makes a typical mistake, and why that is wrong. An empty reason means that the
-    /// reason for the right answer explains it.
-    fn mistakes(&self) -> Vec<(Vec<u64>, String)> {
+    /// What n1 has afterwards if it makes a typical mistake, and why that is wrong. No reason means that the reason
+    /// for the right answer explains it.
+    fn mistakes(&self) -> Vec<(Vec<u64>, Option<Wording>)> {
         let log = &self.log;
         let after = self.after;
         let entries = &self.entries;
@@ -35,70 +36,87 @@ impl Situation {
         let start = log[..after.min(log.len())].to_vec();
         let mut overwritten = padded(log.len().max(after + entries.len()));
         overwritten[after..after + entries.len()].copy_from_slice(entries);
-        let at_end = "New entries go where the message says, not just at the end of the log.";
+        let accepts = say!("what-next.accepts", "The logs match before the new entries, so n1 accepts them.");
+        let not_at_end =
+            say!("what-next.not-at-end", "New entries go where the message says, not just at the end of the log.");
+        let also_stores = say!(
+            "what-next.also-stores",
+            "A follower removes entries only if one conflicts with a new entry, which it then stores."
+        );
         vec![
-            (log.clone(), "The logs match before the new entries, so n1 accepts them.".to_string()),
-            ([log.clone(), entries.clone()].concat(), at_end.to_string()),
-            ([start.clone(), entries.clone()].concat(), String::new()),
-            (overwritten, String::new()),
-            (
-                start,
-                "A follower removes entries only if one conflicts with a new entry, which it then stores.".to_string(),
-            ),
+            (log.clone(), Some(accepts)),
+            ([log.clone(), entries.clone()].concat(), Some(not_at_end)),
+            ([start.clone(), entries.clone()].concat(), None),
+            (overwritten, None),
+            (start, Some(also_stores)),
         ]
     }
 
     /// Why n1 does what it does.
-    fn reason(&self, reaction: Reaction) -> String {
+    fn reason(&self, reaction: Reaction) -> Wording {
         let Situation { log, term, leader_term, after, after_term, .. } = self;
         match reaction {
-            Reaction::OldTerm => format!("n1 is in term {term}, so it rejects a leader of term {leader_term}."),
-            Reaction::Refused if log.len() < *after => format!("n1 has no entry {after}, so it refuses the message."),
-            Reaction::Refused => {
-                format!(
-                    "n1's entry {after} is from term {}, not {after_term}. So n1 refuses the message.",
-                    log[after - 1]
-                )
+            Reaction::OldTerm => say!(
+                "what-next.old-term",
+                "n1 is in term {term}, so it rejects a leader of term {leader_term}.",
+                term,
+                leader_term
+            ),
+            Reaction::Refused if log.len() < *after => {
+                say!("what-next.missing", "n1 has no entry {index}, so it refuses the message.", index = after)
             }
-            Reaction::Replaced => {
+            Reaction::Refused => say!(
+                "what-next.mismatch",
+                "n1's entry {index} is from term {term}, not {expected_term}. So n1 refuses the message.",
+                index = after,
+                term = log[after - 1],
+                expected_term = after_term
+            ),
+            Reaction::Replaced => say!(
+                "what-next.replaces",
                 "The logs match before the new entries. n1 removes the first conflicting entry and everything after \
                  it, and stores the new ones."
-                    .to_string()
-            }
-            Reaction::Added => "The logs match before the new entries, so n1 adds them.".to_string(),
+            ),
+            Reaction::Added => say!("what-next.adds", "The logs match before the new entries, so n1 adds them."),
             Reaction::Unchanged => {
-                "n1 has these entries already. It keeps any later ones, since the message may be old.".to_string()
+                say!(
+                    "what-next.unchanged",
+                    "n1 has these entries already. It keeps any later ones, since the message may be old."
+                )
             }
         }
     }
 
-    fn question(self, draw: &mut Draw) -> (ExerciseQuestion, Reaction) {
+    fn question(self, draw: &mut Draw) -> (Draft, Reaction) {
         let Situation { term, from, leader_term, after, after_term, .. } = self;
         let mut node = RaftNode::new(1, NODES, term, &self.log, "");
         let reaction = node.append(from, leader_term, (after as u64, after_term), &self.entries);
         let result = node.log();
         let reason = self.reason(reaction);
-        let mut choices = vec![Choice { id: log_text(&result), is_right: true, reason: reason.clone() }];
+        let mut choices = vec![DraftChoice { id: log_text(&result), is_right: true, reason: reason.clone() }];
         for (log, why) in self.mistakes() {
             let id = log_text(&log);
             if choices.iter().all(|choice| choice.id != id) {
                 let is_refused = matches!(reaction, Reaction::OldTerm | Reaction::Refused);
-                let reason = if why.is_empty() || is_refused { reason.clone() } else { why };
-                choices.push(Choice { id, is_right: false, reason });
+                let reason = match why {
+                    Some(why) if !is_refused => why,
+                    _ => reason.clone(),
+                };
+                choices.push(DraftChoice { id, is_right: false, reason });
             }
         }
         choices.truncate(4);
         draw.shuffle(&mut choices);
-        let text = "n1 gets this message. What is its log afterwards?";
+        let text = say!("what-next.question", "n1 gets this message. What is its log afterwards?");
         let node = ExerciseNode { term: Some(term), ..ExerciseNode::new("n1", &self.log) };
         let after = (after as u64, after_term);
         let event = ExerciseEvent::Append { from, term: leader_term, after, entries: self.entries, log: None };
-        let question = ExerciseQuestion::new(text, AnswerForm::One, choices);
-        (ExerciseQuestion { nodes: vec![node], events: vec![event], ..question }, reaction)
+        let question = Draft::new(text, AnswerForm::One, choices);
+        (Draft { nodes: vec![node], events: vec![event], ..question }, reaction)
     }
 }
 
-pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<ExerciseQuestion> {
+pub(super) fn draw(draw: &mut Draw, level: u8) -> Option<Draft> {
     let wanted = match level {
         1 => draw.pick_once(&[Reaction::Added, Reaction::Refused]),
         2 => draw.pick_once(&[Reaction::Replaced, Reaction::Refused]),

@@ -3,17 +3,16 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { texts } from '../../www/teaching/course/texts/en/book.js';
-import { translatePhrases } from '../../www/core/texts/phrases.js';
 import { cached } from '../shared/cache.mjs';
 import { callInWorker } from '../shared/in-worker.mjs';
 import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
+import { translateExercise } from './translate-exercise.mjs';
 
-/** @typedef {import('../../www/core/model/types.js').ExerciseQuestion} ExerciseQuestion */
 /**
- * In English, by kind and level, from seed 1 on: `exercises['coexist-2'][0]`.
+ * By kind and level, from seed 1 on: `exercises['coexist-2'][0]`.
  *
- * @typedef {Record<string, ExerciseQuestion[]>} Exercises
+ * @typedef {Record<string, import('./translate-exercise.mjs').KeyedQuestion[]>} Exercises
  */
 
 /** By their names. @type {Record<string, string>} */
@@ -23,49 +22,18 @@ export const LEVELS = [1, 2, 3];
 export const COUNT = 30;
 
 const CACHE = 'target/exercises.json';
-/** The phrases of each translation. */
-const phrases = new Map(
-  await Promise.all(
-    COURSE_LANGUAGES.filter((tag) => tag !== 'en').map(async (tag) => {
-      const { exercises } = await import(`../../www/teaching/course/texts/${tag}/exercises.js`);
-      return /** @type {const} */ ([tag, exercises]);
-    }),
-  ),
-);
-
-/**
- * @param {ExerciseQuestion} question
- * @param {string} tag of a language
- * @returns {ExerciseQuestion}
- */
-export function translateExercise(question, tag) {
-  const known = phrases.get(tag);
-  if (!known) return question;
-  const translate = (/** @type {string} */ text) => translatePhrases(text, known);
-  return {
-    ...question,
-    text: translate(question.text),
-    events: question.events.map(translate),
-    requests: question.requests.map((request) => ({ ...request, answer: translate(request.answer) })),
-    choices: question.choices.map((choice) => ({
-      ...choice,
-      id: translate(choice.id),
-      reason: translate(choice.reason),
-    })),
-  };
-}
 
 /**
  * @param {string} wasm
  * @returns {Promise<Exercises>}
  */
 export async function generateExercises(wasm) {
-  const { exercise } = await loadSimulation(wasm);
+  const { keyed_question } = await loadSimulation(wasm);
   /** @type {Exercises} */
   const exercises = {};
   for (const kind of Object.keys(KINDS)) {
     for (const level of LEVELS) {
-      exercises[`${kind}-${level}`] = Array.from({ length: COUNT }, (_, at) => exercise(kind, at + 1, level).question);
+      exercises[`${kind}-${level}`] = Array.from({ length: COUNT }, (_, at) => keyed_question(kind, at + 1, level));
     }
   }
   return exercises;

@@ -2,7 +2,8 @@
 import { RULES } from '../../www/views/break-it/rules.js';
 import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../../www/teaching/course/exercise-html.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
-import { COUNT, KINDS, translateExercise } from './exercises.mjs';
+import { COUNT, KINDS } from './exercises.mjs';
+import { translateExercise } from './translate-exercise.mjs';
 
 /** @param {string} [practice] `who-can-win 1 7, who-can-win 2 3` */
 export const parsePractice = (practice = '') =>
@@ -52,7 +53,7 @@ export function exercisesHtml(practice, all, { tag, texts }) {
       throw new Error(
         `Unknown exercise "${kind} ${level} ${seed}": expected a kind (${Object.keys(KINDS).join(', ')}), a level from 1 to 3, and a seed from 1 to ${COUNT}.`,
       );
-    const question = translateExercise(withoutNeedlessLogs(original, kind), tag);
+    const question = withoutNeedlessLogs(translateExercise(original, tag), kind);
     const html = exerciseHtml(question, `<h3>${words.exercise(at + 1)}</h3>`, link, words);
     return `<section class="exercise" data-exercise="${kind} ${level} ${seed}">\n${html}\n</section>\n`;
   });

@@ -5,7 +5,8 @@ import { epochClass } from '../../www/core/model/epoch-colors.js';
 import { LECTURES } from '../../www/core/model/lectures.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { editions } from '../lessons/book.mjs';
-import { KINDS, LEVELS, translateExercise } from '../lessons/exercises.mjs';
+import { KINDS, LEVELS } from '../lessons/exercises.mjs';
+import { translateExercise } from '../lessons/translate-exercise.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { readBuiltInLecture } from '../shared/built-in-lectures.mjs';
 import { captionedPicture, entrance } from './overview-parts.mjs';
@@ -69,7 +70,7 @@ async function ownLecture({ from, root, words: { teach }, stories, link, transla
 /** @param {Edition} edition */
 function exerciseFigure({ wasm, tag }) {
   const { kind, seed, level } = EXERCISE;
-  const { text, nodes } = translateExercise(wasm.exercise(kind, seed, level).question, tag);
+  const { text, nodes } = translateExercise(wasm.keyed_question(kind, seed, level), tag);
   const entry = (/** @type {number} */ number) => `<td class="${epochClass({ number })}">${number}</td>`;
   const rows = nodes.map(({ name, log }) => `<tr><th>☐ ${name}</th>${log.map(entry).join('')}</tr>`);
   return `<b>${escapeXml(text)}</b><table>${rows.join('')}</table>`;

@@ -47,7 +47,7 @@ function splitList(tokens) {
 }
 
 /** The text of a string literal. @param {string} literal */
-const textOf = (literal) =>
+export const textOf = (literal) =>
   literal
     .slice(1, -1)
     .replace(/\\\n\s*/g, '')

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { listQuestions } from '../../tools/lessons/book.mjs';
 import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
+import { translateExercise } from '../../tools/lessons/translate-exercise.mjs';
 import { unpackRecording } from '../views/story/recording.js';
 import { currentName } from '../teaching/course/progress.js';
 import { RENAMED_QUESTIONS } from '../teaching/course/renamed-questions.js';
@@ -86,6 +87,7 @@ export function exerciseTargets(exercises) {
   // If an exercise shows only n1, every event is about n1, and it is a matter of wording whether the event says so.
   const withoutSubject = (events, nodes) =>
     nodes.length === 1 ? events.map((event) => event.replaceAll('n1', '')) : events;
+  const inEnglish = (question) => translateExercise(question, 'en');
   const situation = ({ nodes, events, requests, choices }) => [
     nodes.map((node) => [node.name, node.log, node.term, node.is_leader, node.is_down, node.match_index]),
     numbersIn([withoutSubject(events, nodes), requests]),
@@ -93,7 +95,7 @@ export function exerciseTargets(exercises) {
   ];
   return Object.entries(exercises).map(([name, all]) => [
     `exercises ${name.replace(/-(?=\d+$)/, ' ')}`,
-    hashOf(all.map(situation)),
+    hashOf(all.map(inEnglish).map(situation)),
   ]);
 }
 

@@ -99,7 +99,7 @@ impl Node<'_> {
 pub(super) fn log_afterwards(question: &ExerciseQuestion) -> String {
     let mut node = Node::of(question, "");
     assert!(question.events.iter().all(|event| node.agrees(event)), "a correct node does this");
-    log_text(&node.log)
+    log_text(&node.log).to_string()
 }
 
 /// Whether a node with this mistake does everything that the events show, and a correct node does not.

@@ -59,6 +59,18 @@ pub fn exercise(kind: &str, seed: u32, level: u8) -> Result<JsExercise, JsError>
     plain(&kind.generate(seed, level))
 }
 
+/// The question of `exercise`, in which each text is a list of messages with their keys and values. It is for the build
+/// of the course, which translates them. The keys and the format can change in later versions.
+///
+/// # Errors
+///
+/// If there is no such kind.
+#[wasm_bindgen]
+pub fn keyed_question(kind: &str, seed: u32, level: u8) -> Result<JsValue, JsError> {
+    let kind: AnyKind = kind.parse().map_err(refuse)?;
+    plain(&kind.keyed_question(seed, level))
+}
+
 /// Explores a fixed small cluster up to this many states, for `benches/`. Returns how many there were.
 #[wasm_bindgen]
 #[must_use]
