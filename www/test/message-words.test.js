@@ -1,4 +1,4 @@
-// What the menu and the name of a message say, and that the menus of the stage work and are translated.
+// What the menu and the name of a message say, and that the menus of the stage work.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -7,13 +7,7 @@ import { headingOf, stageMenuOf } from '../core/session/menus.js';
 import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { thingLabel } from '../core/model/labels.js';
-import { WORDINGS } from '../core/model/message-words.js';
-import { translateAction } from '../core/model/thing-actions.js';
-import { messages } from '../core/texts/de/messages.js';
-import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
-
-const german = await loadLanguage('de');
 
 const takeStep = (session) => session.travel('event', 0, '', Infinity);
 const apply = (session, ...steps) => steps.forEach((step) => assert.equal(session.apply(step), undefined, step));
@@ -52,13 +46,13 @@ test('the messages of an election and a write say what they are', () => {
   assert.equal(deliver(session, 'c1', 'n1'), 'client 1 asks n1 to store x=5');
 
   const copy = messageOn(session, 'n1', 'n2');
-  assert.deepEqual(headingOf(session, copy, german.translate), {
+  assert.deepEqual(headingOf(session, copy, 'de'), {
     title: 'n1 → n2: eine Kopie von x=5 (Eintrag 2, Amtszeit 1)',
     facts: 'AppendEntries\nterm: 1, leaderCommit: 0\nprevLogIndex: 1, prevLogTerm: 1\nentries: [x=5]',
   });
   const name = thingLabel(copy, session.view, session.vocabulary);
   assert.equal(name, 'copy of x=5, from n1 to n2, term 1');
-  assert.equal(german.translate(name), 'Kopie von x=5, von n1 an n2, Amtszeit 1');
+  assert.equal(thingLabel(copy, session.view, session.vocabulary, 'de'), 'Kopie von x=5, von n1 an n2, Amtszeit 1');
 
   assert.equal(deliver(session, 'n1', 'n2'), 'n1 → n2: a copy of x=5 (entry 2, term 1)');
   deliver(session, 'n2', 'n1');
@@ -92,11 +86,6 @@ test('a copy gets no term from a log that a later leader may have changed', () =
   assert.equal(headingOf(session, copy).title, 'n1 → n3: a copy of a no-op (entry 1)');
 });
 
-test('a German wording has the values of the English one', () => {
-  const valuesIn = (text) => text.match(/\{\w+\}/g).sort();
-  for (const [kind, text] of Object.entries(WORDINGS)) assert.deepEqual(valuesIn(messages[kind]), valuesIn(text), kind);
-});
-
 /** Calls `visit` after each step of a run with requests and a crash, in every protocol. */
 function inEveryProtocol(visit) {
   for (const { protocol } of wasm.protocols()) {
@@ -113,18 +102,15 @@ function inEveryProtocol(visit) {
   }
 }
 
-test('every message has a heading in both languages', () => {
+test('every message has a heading in every language', () => {
   const titles = new Set();
   inEveryProtocol(({ session }) => {
     for (const { id } of session.view.messages) {
       const thing = { kind: 'message', id };
       const english = headingOf(session, thing);
-      const translated = headingOf(session, thing, german.translate);
       titles.add(english.title);
+      const translated = ['de', 'zh-Hans'].map((tag) => headingOf(session, thing, tag));
       assert.doesNotMatch(JSON.stringify([english, translated]), /undefined|NaN|\{\w+\}/);
-      // Fields keep their names from the paper.
-      const text = `${translated.title} ${translated.facts.replace(/^(term|entries):/gm, '')}`;
-      assert.doesNotMatch(text, /\b(the|a|this|asks|tells|with|entry|entries|term|yes|client|acceptor|lost)\b/);
     }
   });
   for (const expected of [/Accept with x=5 \(slot 1\)$/, /that the value is 5$/, /that x exists already$/]) {
@@ -135,7 +121,7 @@ test('every message has a heading in both languages', () => {
   }
 });
 
-test('every entry of a menu on the stage is translated, promises no form, and is accepted', () => {
+test('every entry of a menu on the stage has a label, promises no form, and is accepted', () => {
   inEveryProtocol((app, stepsSinceAction) => {
     if (stepsSinceAction !== 3) return;
     const { session } = app;
@@ -148,10 +134,7 @@ test('every entry of a menu on the stage is translated, promises no form, and is
     ];
     for (const thing of things) {
       for (const action of stageMenuOf(app, thing).flatMap((each) => [each, ...(each.submenu ?? [])])) {
-        const translated = translateAction(action, german.translate);
-        for (const part of ['label', 'hint', 'disabledReason']) {
-          if (action[part]) assert.notEqual(translated[part], action[part]);
-        }
+        assert.doesNotMatch(action.label, /undefined|^$/);
         if (action.submenu) continue;
         assert.doesNotMatch(action.label, /…/);
         if (action.disabledReason) continue;

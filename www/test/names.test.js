@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { menuHeading } from '../core/model/menu-heading.js';
 import { Session } from '../core/session/session.js';
-import { menuHeading } from '../core/model/labels.js';
 import { reword, rewordValue } from '../core/model/names.js';
 import { phrases } from '../core/texts/de/phrases.js';
 import { translatePhrase } from '../core/texts/phrases.js';

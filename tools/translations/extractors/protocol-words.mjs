@@ -50,7 +50,12 @@ export function extract(wasm) {
   const protocols = wasm.protocols();
   const roles = protocols.flatMap((card) => card.roles.map(({ name }) => name));
   const epochs = protocols.map(({ epoch }) => epoch);
+  const slots = protocols.map(({ slot }) => slot);
+  const kinds = protocols.flatMap(({ messages }) => messages.map(({ name }) => name));
+  // Names such as `AppendEntries` are the same in every language.
+  const plainKinds = kinds.filter((name) => !/^[A-Z]\w*$/.test(name));
   const commitWords = [
+    ...protocols.map(({ committed }) => committed),
     ...protocols.flatMap(({ protocol }) => commitWordsOf(wasm, protocol)),
     ...findInRust(['src/protocol/view/vocabulary.rs'], /uncommitted: "([^"]+)"/g),
   ];
@@ -58,6 +63,8 @@ export function extract(wasm) {
   return [
     ...plainMessages('role', roles, 'The role of a server.'),
     ...plainMessages('epoch', epochs, 'It stands before a number, as in "term 3".'),
+    ...plainMessages('slot', slots, 'A position in a log.'),
+    ...plainMessages('message', plainKinds, 'A kind of message.'),
     ...plainMessages('commit', commitWords, 'The state of an entry, or the label of a row with room for 13 letters.'),
     ...plainMessages('timer', timers, 'The name of a timer, without the word "timer".'),
     ...labelMessages(),

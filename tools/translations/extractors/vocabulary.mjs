@@ -43,9 +43,9 @@ const descriptionOf = (key, { label, sentence, section }) => [
  * @returns {Message[]}
  */
 function messagesOf(card, options) {
-  const { title, slots, slot, committed, applied, lead_attempts } = card;
+  const { title, slots, applied, lead_attempts } = card;
   const texts = [
-    ...Object.entries({ title, sentence: reword(card.sentence), slots, slot, committed, applied, lead_attempts }),
+    ...Object.entries({ title, sentence: reword(card.sentence), slots, applied, lead_attempts }),
     ...card.membership_labels.map((label, at) => [`membership.${at}`, label]),
     ...card.counts.map(({ name, label }) => [`count.${name}`, reword(label)]),
     ...card.roles.map(({ name, sentence }) => [`role.${name}`, reword(sentence)]),
@@ -68,15 +68,12 @@ export function extract(wasm) {
 
   const groups = options.map(({ group }) => group);
   const choices = options.flatMap(({ kind }) => (typeof kind === 'object' ? kind.word : []));
-  const messageNames = protocols.flatMap(({ messages }) => messages.map(({ name }) => name));
-  const plainMessageNames = messageNames.filter((name) => !/^[A-Z]\w*$/.test(name));
   const facts = findInRust(FACT_FILES, /Fact::new\("([^"]+)"/g);
   const peerStates = findInRust(['src/raft/progress.rs'], /ProgressState::\w+.* => "([^"]+)"/g);
   const messages = [
     ...protocols.flatMap((card, at) => messagesOf(card, optionLists[at])),
     ...plainMessages('group', groups, 'A group of options.'),
     ...plainMessages('choice', choices, 'A preset of the options, or a way to read a value.'),
-    ...plainMessages('message', plainMessageNames, 'A kind of message.'),
     ...plainMessages('fact', facts, 'A field of a server or a message in the inspector. Its value follows.'),
     ...plainMessages('peer', peerStates, 'How a leader sends entries to a follower.'),
   ];

@@ -11,7 +11,7 @@ import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../../core/model/errors.js';
 import { thingLabel, thingName } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
-import { actionsFor, translateAction } from '../../core/model/thing-actions.js';
+import { actionsFor } from '../../core/model/thing-actions.js';
 import { button, fitSentence, layOutAnswer } from '../../views/story/controls.js';
 import { keyName } from '../../teaching/lecture/actions.js';
 import { pollAnswer } from '../../teaching/lecture/poll.js';
@@ -194,12 +194,10 @@ class RoomScreen {
   async #openThingMenu(thing, at) {
     const { view } = this.#stage;
     if (!view || !this.#maySteer || thing.kind === 'entry' || thing.kind === 'link') return;
-    const { translate } = this.#language;
-    const actions = actionsFor(thing, view, undefined)
-      .filter(({ form, isForExperts }) => !form && !isForExperts)
-      .map((each) => translateAction(each, translate));
+    const { tag } = this.#language;
+    const actions = actionsFor(thing, view, undefined, tag).filter(({ form, isForExperts }) => !form && !isForExperts);
     if (actions.length === 0) return;
-    const chosen = await openMenu(document.body, at, thingName(thing, view), actions);
+    const chosen = await openMenu(document.body, at, thingName(thing, view, tag), actions);
     if (chosen?.step) this.#send({ do: 'step', step: chosen.step });
   }
 

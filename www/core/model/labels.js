@@ -1,13 +1,15 @@
 // The accessible names of nodes, messages, clients and links. They are also the tooltips.
 
-import { commandLabel, contentText } from './commands.js';
-import { formatCount } from './format.js';
-import { jointTallies } from './membership.js';
-import { messageHeading, messageName, messageState } from './message-words.js';
 import { isDisconnected } from './clients.js';
-import { clientName, routeLabel, reword } from './names.js';
+import { commandLabel, contentText } from './commands.js';
+import { jointTallies } from './membership.js';
+import { epochLabel, messageName, messageState } from './message-words.js';
+import { localName, reword, routeLabel } from './names.js';
+import { commitWord, labelText, messageKindName, roleName, slotName } from './protocol-words.js';
+import { joinItems } from './punctuation.js';
 import { withRivalCommits } from './rival-commits.js';
-import { displayName, tracksCommits } from './selectors.js';
+import { displayName, nodeProblems, tracksCommits } from './selectors.js';
+import { labelTexts } from './texts/labels.js';
 
 /** @typedef {import('./types.js').View} View */
 /** @typedef {import('./types.js').Vocabulary} Vocabulary */
@@ -45,60 +47,13 @@ export function thingKey(thing) {
  *
  * @param {Thing} thing
  * @param {View} view
+ * @param {string} [tag] of a language
  */
-export function thingName(thing, view) {
-  if (thing.kind === 'link') return `${displayName(view, thing.from)} – ${displayName(view, thing.to)}`;
-  if (thing.kind === 'message') return view.messages.find(({ id }) => id === thing.id)?.kind ?? 'message';
-  return displayName(view, thing.id);
-}
-
-/**
- * What stands above the entries of a menu: for a server, `n4 is a follower in term 4` and what it knows.
- *
- * @param {Thing} thing
- * @param {View} view
- * @param {Vocabulary} vocabulary
- * @param {object} [options]
- * @param {import('./message-words.js').Fields} [options.fields] of a message
- * @param {import('./message-words.js').Translate} [options.translate]
- */
-export function menuHeading(thing, view, vocabulary, { fields = [], translate = (text) => text } = {}) {
-  const message = thing.kind === 'message' ? view.messages.find(({ id }) => id === thing.id) : undefined;
-  if (message) return messageHeading(message, view, vocabulary, { fields, translate });
-
-  const client = thing.kind === 'client' ? view.clients.find(({ id }) => id === thing.id) : undefined;
-  if (client) {
-    const { running } = client;
-    const facts = running
-      ? `${contentText(running)}, ${translate(`attempt ${running.attempts}`)}`
-      : translate('no request');
-    return { title: translate(thingName(thing, view)), facts };
-  }
-
-  const card = thing.kind === 'node' ? view.nodes.find(({ id }) => id === thing.id) : undefined;
-  if (!card) return { title: translate(thingName(thing, view)), facts: translate(thingLabel(thing, view, vocabulary)) };
-
-  const facts = [];
-  if (card.paused) facts.push('paused');
-  if (card.isolated) facts.push('isolated');
-  facts.push(...nodeFacts(card, vocabulary));
-
-  return { title: translate(nodeSentence(card, vocabulary)), facts: translate(facts.join(', ')) };
-}
-
-/**
- * @param {NodeCard} card
- * @param {Vocabulary} vocabulary
- */
-function nodeSentence({ name, up, node: { role, mark, epoch } }, vocabulary) {
-  if (!up) return `${name} has crashed`;
-  const when = epoch ? ` in ${vocabulary.epoch} ${epoch.text}` : '';
-  // A name such as `acceptor 2` has said the role already.
-  if (name.startsWith(role)) return `${name} ${mark === 'crown' && epoch ? 'leads' : 'is running'}${when}`;
-  if (role.endsWith('ing')) return `${name} is ${role}${when}`;
-  if (mark === 'crown') return `${name} is the ${role}${when}`;
-  const article = /^[aeiou]/.test(role) ? 'an' : 'a';
-  return `${name} is ${article} ${role}${when}`;
+export function thingName(thing, view, tag = 'en') {
+  if (thing.kind === 'link') return `${displayName(view, thing.from, tag)} – ${displayName(view, thing.to, tag)}`;
+  if (thing.kind !== 'message') return displayName(view, thing.id, tag);
+  const message = view.messages.find(({ id }) => id === thing.id);
+  return message ? messageKindName(message.kind, tag) : labelTexts(tag).message.gone;
 }
 
 /**
@@ -107,27 +62,29 @@ function nodeSentence({ name, up, node: { role, mark, epoch } }, vocabulary) {
  * @param {Thing | StoredEntry} thing
  * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} [tag] of a language
  * @returns {string}
  */
-export function thingLabel(thing, view, vocabulary) {
+export function thingLabel(thing, view, vocabulary, tag = 'en') {
   switch (thing.kind) {
     case 'link':
-      return linkLabel(thing.from, thing.to, view);
+      return linkLabel(thing.from, thing.to, view, tag);
     case 'entry':
-      return entryLabel(thing, view, vocabulary);
+      return entryLabel(thing, view, vocabulary, tag);
     case 'client': {
       const client = view.clients.find(({ id }) => id === thing.id);
       if (!client) return '';
-      return isDisconnected(view, client.id) ? `${clientLabel(client)}, disconnected` : clientLabel(client);
+      const label = clientLabel(client, tag);
+      return isDisconnected(view, client.id) ? joinItems([label, labelTexts(tag).client.disconnected], tag) : label;
     }
     case 'message': {
       const message = view.messages.find(({ id }) => id === thing.id);
-      if (!message) return routeLabel(thing.id);
-      return messageName(message, view, vocabulary) ?? messageLabel(message, vocabulary);
+      if (!message) return routeLabel(thing.id, tag);
+      return messageName(message, view, vocabulary, tag) ?? messageLabel(message, vocabulary, tag);
     }
     default: {
       const card = view.nodes.find(({ id }) => id === thing.id);
-      return card ? nodeLabel(card, vocabulary) : '';
+      return card ? nodeLabel(card, vocabulary, tag) : '';
     }
   }
 }
@@ -136,14 +93,17 @@ export function thingLabel(thing, view, vocabulary) {
  * @param {StoredEntry} entry
  * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} tag
  */
-function entryLabel({ id, index }, view, vocabulary) {
+function entryLabel({ id, index }, view, vocabulary, tag) {
   const node = withRivalCommits(view).nodes.find((card) => card.id === id)?.node;
   const slot = node?.slots.find((each) => each.index === index);
   if (!slot) return '';
-  const state = slot.committed ? 'committed' : 'not committed';
-  const epoch = slot.epoch.text && `${vocabulary?.epoch ?? ''} ${slot.epoch.text}, `;
-  return `${id}: entry ${index}, ${contentText(slot)}, ${epoch}${state}`;
+  const texts = labelTexts(tag).entry;
+  const parts = [texts.place({ node: id, index }), contentText(slot)];
+  if (slot.epoch.text) parts.push(epochLabel(slot.epoch, vocabulary, tag));
+  parts.push(slot.committed ? texts.committed : texts.uncommitted);
+  return joinItems(parts, tag);
 }
 
 /**
@@ -152,12 +112,17 @@ function entryLabel({ id, index }, view, vocabulary) {
  *
  * @param {NodeCard} card
  * @param {Vocabulary} vocabulary
+ * @param {string} [tag] of a language
  */
-export function peersLabel({ up, node: { peers } }, vocabulary) {
+export function peersLabel({ up, node: { peers } }, vocabulary, tag = 'en') {
   if (!up || peers.length === 0) return '';
   const list = (/** @type {'next' | 'matched'} */ name) =>
-    `${vocabulary[name]}: ${peers.map((peer) => `${peer.node} ${peer[name]}`).join(', ')}`;
-  return `${list('next')}; ${list('matched')}`;
+    joinItems(
+      peers.map((peer) => `${peer.node} ${peer[name]}`),
+      tag,
+    );
+  const { next, matched } = vocabulary;
+  return labelTexts(tag).node.peers({ next, nextValues: list('next'), matched, matchedValues: list('matched') });
 }
 
 /**
@@ -166,56 +131,61 @@ export function peersLabel({ up, node: { peers } }, vocabulary) {
  * @param {Thing | StoredEntry} thing
  * @param {View} view
  * @param {Vocabulary} vocabulary
+ * @param {string} [tag] of a language
  */
-export function thingFacts(thing, view, vocabulary) {
+export function thingFacts(thing, view, vocabulary, tag = 'en') {
   const card = thing.kind === 'node' ? view.nodes.find(({ id }) => id === thing.id) : undefined;
-  return [thingLabel(thing, view, vocabulary), card ? peersLabel(card, vocabulary) : ''].filter(Boolean).join('. ');
+  const label = thingLabel(thing, view, vocabulary, tag);
+  const peers = card && peersLabel(card, vocabulary, tag);
+  return peers ? labelTexts(tag).continued({ first: label, second: peers }) : label;
 }
 
 /**
  * @param {NodeCard} card
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} [tag] of a language
  * @returns {string}
  */
-export function nodeLabel(card, vocabulary) {
-  const { node } = card;
-  const parts = [card.name === card.id ? card.id : `${card.name} (${card.id})`];
-  parts.push(card.up ? node.role : 'crashed');
-  if (card.paused) parts.push('paused');
-  if (card.isolated) parts.push('isolated');
-  if (node.epoch) parts.push(`${vocabulary?.epoch ?? ''} ${node.epoch.text}`.trim());
-  return [...parts, ...nodeFacts(card, vocabulary)].join(', ');
+export function nodeLabel(card, vocabulary, tag = 'en') {
+  const { id, name, node } = card;
+  const parts = [name === id ? id : labelTexts(tag).node.withId({ name: localName(name, tag), id })];
+  if (card.up) parts.push(roleName(node.role, tag));
+  parts.push(...nodeProblems(card, tag));
+  if (node.epoch) parts.push(epochLabel(node.epoch, vocabulary, tag));
+  return joinItems([...parts, ...nodeFacts(card, vocabulary, tag)], tag);
 }
+
+/** @param {{ granted: string[], voters: string[], needed: number }} tally */
+const countsOf = ({ granted, voters, needed }) => ({ granted: granted.length, voters: voters.length, needed });
 
 /**
  * What a server counts, knows and stores.
  *
  * @param {NodeCard} card
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} tag
  */
-function nodeFacts(card, vocabulary) {
+export function nodeFacts(card, vocabulary, tag) {
   const { node } = card;
+  const texts = labelTexts(tag).node;
   const parts = [];
   const [before, after] = jointTallies(card);
   if (before && after) {
-    parts.push(
-      `has ${before.granted.length} of ${before.voters.length} members before the change, needs ${before.needed}`,
-    );
-    parts.push(`has ${after.granted.length} of ${after.voters.length} members after the change, needs ${after.needed}`);
+    parts.push(texts.membersBefore(countsOf(before)), texts.membersAfter(countsOf(after)));
   } else if (node.tally) {
-    const { granted, refused, voters, needed } = node.tally;
-    parts.push(`has ${granted.length} of ${voters.length} votes, needs ${needed}, ${refused.length} refused`);
+    parts.push(texts.votes({ ...countsOf(node.tally), refused: node.tally.refused.length }));
   } else if (node.vote && node.vote !== card.id) {
-    parts.push(`voted for ${node.vote}`);
+    parts.push(texts.votedFor({ candidate: node.vote }));
   }
-  if (node.leader && node.leader !== card.id) parts.push(`follows ${node.leader}`);
+  if (node.leader && node.leader !== card.id) parts.push(texts.follows({ leader: node.leader }));
   if (node.last_slot > 0 && tracksCommits(card)) {
-    parts.push(`last ${vocabulary?.slot ?? 'index'} ${node.last_slot}`);
-    parts.push(`${vocabulary?.committed ?? 'committed'} ${node.committed}`);
+    parts.push(texts.last({ slot: slotName(vocabulary?.slot ?? 'index', tag), number: node.last_slot }));
+    parts.push(`${commitWord(vocabulary?.committed ?? 'committed', tag)} ${node.committed}`);
   }
-  if (node.store?.length) parts.push(`store ${node.store.map(([key, value]) => `${key}=${value}`).join(' ')}`);
-  if (card.unflushed > 0) parts.push(`${formatCount(card.unflushed, 'write')} not on disk yet`);
-  if (card.drift) parts.push(`clock ${card.drift}`);
+  if (node.store?.length)
+    parts.push(texts.store({ pairs: node.store.map(([key, value]) => `${key}=${value}`).join(' ') }));
+  if (card.unflushed > 0) parts.push(texts.unflushed({ count: card.unflushed }));
+  if (card.drift) parts.push(texts.clock({ drift: card.drift }));
   return parts;
 }
 
@@ -224,55 +194,80 @@ function nodeFacts(card, vocabulary) {
  *
  * @param {MessageCard} message
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} [tag] of a language
  * @returns {string}
  */
-export function messageLabel(message, vocabulary) {
-  const parts = [`${message.kind} from ${clientName(message.from)} to ${clientName(message.to)}`];
-  if (message.label) parts.push(commandLabel(message.content) ?? reword(message.label));
-  if (message.sign) parts.push(message.sign === 'plus' ? 'yes' : 'no');
-  return [...parts, ...messageState(message, vocabulary)].join(', ');
+export function messageLabel(message, vocabulary, tag = 'en') {
+  const { kind, from, to, label, content, sign } = message;
+  const texts = labelTexts(tag).message;
+  const parts = [
+    texts.kindAndRoute({ kind: messageKindName(kind, tag), from: localName(from, tag), to: localName(to, tag) }),
+  ];
+  if (label) parts.push(commandLabel(content) ?? labelText(reword(label), tag, content));
+  if (sign) parts.push(sign === 'plus' ? texts.yes : texts.no);
+  return joinItems([...parts, ...messageState(message, vocabulary, tag)], tag);
 }
 
 /**
  * @param {ClientCard} client
+ * @param {string} [tag] of a language
  * @returns {string}
  */
-export function clientLabel(client) {
+export function clientLabel(client, tag = 'en') {
   const { running, last } = client;
-  const parts = [clientName(client.id)];
+  const texts = labelTexts(tag).client;
+  const parts = [localName(client.id, tag)];
   if (running) {
-    parts.push(`${contentText(running)}, ${running.to ? `sent to ${running.to}` : 'not sent yet'}`);
-    if (running.attempts > 1) parts.push(`attempt ${running.attempts}`);
-    if (running.busy) parts.push('rejected because the server is overloaded');
+    parts.push(contentText(running), running.to ? texts.sent({ node: running.to }) : texts.unsent);
+    if (running.attempts > 1) parts.push(texts.attempt({ number: running.attempts }));
+    if (running.busy) parts.push(texts.busy);
   } else {
-    parts.push('no request');
+    parts.push(texts.idle);
   }
-  if (client.queued > 0) parts.push(`${client.queued} more in the queue`);
-  if (last) parts.push(`last answer to ${contentText(last)}: ${last.answer}`);
-  return parts.join(', ');
+  if (client.queued > 0) parts.push(texts.queued({ count: client.queued }));
+  if (last) parts.push(texts.answer({ request: contentText(last), answer: labelText(last.answer, tag, last.outcome) }));
+  return joinItems(parts, tag);
 }
 
 /**
  * @param {string} a
  * @param {string} b
  * @param {View} view
+ * @param {string} [tag] of a language
  * @returns {string}
  */
-export function linkLabel(a, b, view) {
+export function linkLabel(a, b, view, tag = 'en') {
+  const texts = labelTexts(tag).link;
   // The views of a room leave out the network's settings.
   const network = /** @type {LinkProperties | undefined} */ (view.network);
   const describe = (/** @type {string} */ from, /** @type {string} */ to) => {
     const link = view.links.find((each) => each.from === from && each.to === to);
-    if (link?.cut) return 'cut';
-    return link && network ? linkDifferences(link, network) : '';
+    if (link?.cut) return texts.cut;
+    return link && network ? linkDifferences(link, network, tag) : '';
   };
   const there = describe(a, b);
   const back = describe(b, a);
-  const name = `link between ${a} and ${b}`;
-  if (!there && !back) return network ? `${name}, ${network.latency}` : name;
-  if (there === back) return `${name}, ${there}`;
-  const directions = [there && `${there} from ${a} to ${b}`, back && `${back} from ${b} to ${a}`];
-  return `${name}, ${directions.filter(Boolean).join(', ')}`;
+  const parts = [texts.name({ a, b })];
+  if (there !== back) {
+    if (there) parts.push(texts.oneWay({ state: there, from: a, to: b }));
+    if (back) parts.push(texts.oneWay({ state: back, from: b, to: a }));
+  } else if (there) {
+    parts.push(there);
+  } else if (network) {
+    parts.push(latencyLabel(network.latency, tag));
+  }
+  return joinItems(parts, tag);
+}
+
+/**
+ * @param {string} latency as scripts write it: `10ms`, `10ms..20ms` or `1s`
+ * @param {string} tag
+ */
+function latencyLabel(latency, tag) {
+  const [, least, most] = /^(\d+)ms(?:\.\.(\d+)ms)?$/.exec(latency) ?? [];
+  const texts = labelTexts(tag).link;
+  if (!least) return latency;
+  return most ? texts.latencyRange({ least, most }) : texts.latency({ millis: least });
 }
 
 /**
@@ -280,12 +275,12 @@ export function linkLabel(a, b, view) {
  *
  * @param {LinkProperties} link
  * @param {LinkProperties} ordinary
+ * @param {string} [tag] of a language
  */
-export function linkDifferences(link, ordinary) {
-  const parts = [];
-  if (link.latency !== ordinary.latency) parts.push(link.latency);
-  if (link.loss !== ordinary.loss) parts.push(`loses ${link.loss}`);
-  if (link.duplication !== ordinary.duplication) parts.push(`duplicates ${link.duplication}`);
-  if (link.reordering !== ordinary.reordering) parts.push(`reorders ${link.reordering}`);
-  return parts.join(', ');
+export function linkDifferences(link, ordinary, tag = 'en') {
+  const parts = link.latency === ordinary.latency ? [] : [latencyLabel(link.latency, tag)];
+  for (const fault of /** @type {const} */ (['loss', 'duplication', 'reordering'])) {
+    if (link[fault] !== ordinary[fault]) parts.push(labelTexts(tag).link[fault]({ share: link[fault] }));
+  }
+  return joinItems(parts, tag);
 }

@@ -1,75 +1,43 @@
 // Says in plain words what a message is, what it carries, and who sends it to whom.
 //
-// Each wording has a kind, by which texts/TAG/messages.js translates it. Messages of protocols other than Raft keep the
-// protocol's own name for them, which its vocabulary explains.
+// Messages of protocols other than Raft keep the protocol's own name for them, which its vocabulary explains.
 
 import { commandLabel } from './commands.js';
-import { clientName, copyNumber } from './names.js';
+import { copyNumber, localName } from './names.js';
+import { epochName, labelText, messageKindName } from './protocol-words.js';
+import { joinItems } from './punctuation.js';
 import { displayName } from './selectors.js';
+import { labelTexts } from './texts/labels.js';
 
 /** @typedef {import('./types.js').MessageCard} MessageCard */
 /** @typedef {import('./types.js').View} View */
 /** @typedef {import('./types.js').Vocabulary} Vocabulary */
 /** @typedef {import('./types.js').MessageDetails['facts']} Fields */
-/** @typedef {(text: string, source?: { kind: string, values: Record<string, string> }) => string} Translate */
-/** @typedef {keyof typeof WORDINGS} Wording */
-
-export const WORDINGS = {
-  'message-write': '{from} asks {to} to store {what}',
-  'message-read': '{from} asks {to} for the value of {key}',
-  'message-delete': '{from} asks {to} to delete {key}',
-  'message-done': '{from} tells {to} that its request has succeeded',
-  'message-value': '{from} tells {to} that the value is {value}',
-  'message-key-exists': '{from} tells {to} that {key} exists already',
-  'message-key-not-found': '{from} tells {to} that {key} does not exist',
-  'message-answer': '{from} answers {to}: “{what}”',
-  'message-vote-request': '{from} asks {to} for its vote in term {term}',
-  'message-vote-yes': '{from} → {to}: yes, you have my vote in term {term}',
-  'message-vote-no': '{from} → {to}: no, you do not get my vote',
-  'message-pre-vote-request': '{from} asks {to} whether it would get its vote',
-  'message-pre-vote-yes': '{from} → {to}: yes, you would get my vote',
-  'message-pre-vote-no': '{from} → {to}: no, you would not get my vote',
-  'message-heartbeat': '{from} → {to}: a heartbeat',
-  'message-copy': '{from} → {to}: a copy of {what}',
-  'message-noop': '{from} → {to}: a copy of a no-op',
-  'message-members': '{from} → {to}: a copy of a membership change',
-  'message-copies': '{from} → {to}: copies of {count} entries',
-  'message-matches': '{from} → {to}: yes, my log matches yours up to entry {match}',
-  'message-accepts': '{from} → {to}: yes, I accept your message',
-  'message-rejects': '{from} → {to}: no, I reject your message',
-  'message-snapshot': '{from} → {to}: snapshot data for the entries up to {index}',
-  'message-snapshot-reply': '{from} tells {to} how much of the snapshot it has',
-  'message-take-over': '{from} asks {to} to start an election at once',
-  'message-forward': '{from} passes the request {what} on to {to}',
-  'message-read-index': '{from} asks {to} which entry a read must wait for',
-  'message-read-index-reply': '{from} tells {to} which entry a read must wait for',
-  'message-with-command': '{from} → {to}: {name} with {what}',
-  'message-other': '{from} → {to}: {name}',
-};
+/** @typedef {keyof ReturnType<typeof labelTexts>['wording']} Wording */
 
 /** By the type of the content. @type {Record<string, Wording>} */
 const CLIENT_WORDINGS = {
-  put: 'message-write',
-  get: 'message-read',
-  delete: 'message-delete',
-  value: 'message-value',
-  key_exists: 'message-key-exists',
-  key_not_found: 'message-key-not-found',
+  put: 'write',
+  get: 'read',
+  delete: 'delete',
+  value: 'value',
+  key_exists: 'keyExists',
+  key_not_found: 'keyNotFound',
 };
 
 /** For an AppendEntries, by the type of its content. @type {Record<string, Wording>} */
-const ENTRY_WORDINGS = { noop: 'message-noop', members: 'message-members', entries: 'message-copies' };
+const ENTRY_WORDINGS = { noop: 'noop', members: 'members', entries: 'copies' };
 
 /** The messages of Raft whose kind says it all. @type {Record<string, Wording>} */
 const RAFT_WORDINGS = {
-  RequestVote: 'message-vote-request',
-  PreVote: 'message-pre-vote-request',
-  InstallSnapshot: 'message-snapshot',
-  InstallSnapshotReply: 'message-snapshot-reply',
-  TimeoutNow: 'message-take-over',
-  Forward: 'message-forward',
-  ReadIndex: 'message-read-index',
-  ReadIndexReply: 'message-read-index-reply',
+  RequestVote: 'voteRequest',
+  PreVote: 'preVoteRequest',
+  InstallSnapshot: 'snapshot',
+  InstallSnapshotReply: 'snapshotReply',
+  TimeoutNow: 'takeOver',
+  Forward: 'forward',
+  ReadIndex: 'readIndex',
+  ReadIndexReply: 'readIndexReply',
 };
 
 /**
@@ -95,7 +63,7 @@ function numberIn(fields, name) {
 function clientWording({ content, reply, sign }) {
   if (content) return CLIENT_WORDINGS[content.type];
   if (!reply) return undefined;
-  return sign === 'plus' ? 'message-done' : 'message-answer';
+  return sign === 'plus' ? 'done' : 'answer';
 }
 
 /**
@@ -107,15 +75,15 @@ function raftWording({ kind, shape, sign, content }, fields) {
   const saysYes = sign === 'plus';
   switch (kind) {
     case 'RequestVoteReply':
-      return saysYes ? 'message-vote-yes' : 'message-vote-no';
+      return saysYes ? 'voteYes' : 'voteNo';
     case 'PreVoteReply':
-      return saysYes ? 'message-pre-vote-yes' : 'message-pre-vote-no';
+      return saysYes ? 'preVoteYes' : 'preVoteNo';
     case 'AppendEntries':
-      if (shape === 'dot') return 'message-heartbeat';
-      return ENTRY_WORDINGS[content?.type ?? ''] ?? 'message-copy';
+      if (shape === 'dot') return 'heartbeat';
+      return ENTRY_WORDINGS[content?.type ?? ''] ?? 'copy';
     case 'AppendEntriesReply':
-      if (!saysYes) return 'message-rejects';
-      return numberIn(fields, 'matchIndex') ? 'message-matches' : 'message-accepts';
+      if (!saysYes) return 'rejects';
+      return numberIn(fields, 'matchIndex') ? 'matches' : 'accepts';
     default:
       return RAFT_WORDINGS[kind];
   }
@@ -139,11 +107,13 @@ function wordingOf(message, view, vocabulary, fields) {
  * @param {MessageCard} message
  * @param {View} view
  * @param {Fields} fields
+ * @param {string} tag
  * @returns {string[]}
  */
-function placeInLog({ from, shape, content, epoch }, view, fields) {
+function placeInLog({ from, shape, content, epoch }, view, fields, tag) {
+  const texts = labelTexts(tag).message;
   const slot = numberIn(fields, 'slot');
-  if (slot) return [`slot ${slot}`];
+  if (slot) return [texts.slot({ index: slot })];
   const previous = numberIn(fields, 'prevLogIndex');
   if (previous === undefined || shape === 'dot') return [];
   const first = previous + 1;
@@ -152,21 +122,33 @@ function placeInLog({ from, shape, content, epoch }, view, fields) {
   const sender = view.nodes.find(({ id }) => id === from)?.node;
   const isSameTerm = sender?.epoch?.number === epoch?.number;
   const entry = isSameTerm ? sender?.slots.find(({ index }) => index === first) : undefined;
-  return entry ? [`entry ${first}`, `term ${entry.epoch.text}`] : [`entry ${first}`];
+  const place = texts.entry({ index: first });
+  return entry ? [place, `${epochName('term', tag)} ${entry.epoch.text}`] : [place];
 }
+
+/**
+ * `term 2`, or only the number if the protocol has no word for it.
+ *
+ * @param {{ text: string }} epoch
+ * @param {Vocabulary | undefined} vocabulary
+ * @param {string} tag
+ */
+export const epochLabel = ({ text }, vocabulary, tag) => `${epochName(vocabulary?.epoch ?? '', tag)} ${text}`.trim();
 
 /**
  * The message's epoch, and what the network has done to it.
  *
  * @param {MessageCard} message
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} tag
  */
-export function messageState(message, vocabulary) {
+export function messageState(message, vocabulary, tag) {
+  const texts = labelTexts(tag).message;
   const parts = [];
-  if (message.epoch) parts.push(`${vocabulary?.epoch ?? ''} ${message.epoch.text}`.trim());
-  if (copyNumber(message.id) > 0) parts.push('duplicate');
-  if (message.lost !== undefined) parts.push('lost');
-  else if (message.held) parts.push(`waits until ${message.to} resumes`);
+  if (message.epoch) parts.push(epochLabel(message.epoch, vocabulary, tag));
+  if (copyNumber(message.id) > 0) parts.push(texts.duplicate);
+  if (message.lost !== undefined) parts.push(texts.lost);
+  else if (message.held) parts.push(texts.held({ node: message.to }));
   return parts;
 }
 
@@ -199,65 +181,62 @@ function fieldLines(fields, entries) {
  * @param {MessageCard} message
  * @param {View} view
  * @param {Vocabulary} vocabulary
- * @param {{ fields: Fields, translate: Translate }} options `fields` are those of `Session.messageDetails`
+ * @param {object} options
+ * @param {Fields} options.fields those of `Session.messageDetails`
+ * @param {string} [options.explanation] what the protocol says about this kind of message
+ * @param {string} options.tag of a language
  */
-export function messageHeading(message, view, vocabulary, { fields, translate }) {
+export function messageHeading(message, view, vocabulary, { fields, explanation, tag }) {
+  const texts = labelTexts(tag);
   const { content, label } = message;
   const command = commandLabel(content);
   const ownWording = wordingOf(message, view, vocabulary, fields);
-  const kind = ownWording ?? (command ? 'message-with-command' : 'message-other');
-  /** @type {Record<string, any>} */
+  const wording = ownWording ?? (command ? 'withCommand' : 'other');
+  /** @type {any} */
   const values = {
     ...content,
-    from: displayName(view, message.from),
-    to: displayName(view, message.to),
-    name: message.kind,
-    what: command ?? translate(label),
+    from: displayName(view, message.from, tag),
+    to: displayName(view, message.to, tag),
+    name: messageKindName(message.kind, tag),
+    what: command ?? labelText(label, tag, content),
     term: message.epoch?.text,
     match: numberIn(fields, 'matchIndex'),
   };
-  const english = WORDINGS[kind].replace(/\{(\w+)\}/g, (_, name) => values[name]);
-  const sentence = translate(english, { kind, values });
-  const place = placeInLog(message, view, fields).map((part) => translate(part));
+  const sentence = texts.wording[wording](values);
+  const place = joinItems(placeInLog(message, view, fields, tag), tag);
 
   const hidesProtocolName = ownWording !== undefined && !concernsClient(message, view);
   const name = hidesProtocolName ? [message.kind] : [];
   const lines = hidesProtocolName ? fieldLines(fields, message.shape === 'dot' ? '' : values.what) : [];
   // The fields include the term.
   const epoch = lines.length > 0 ? undefined : message.epoch;
-  const state = messageState({ ...message, epoch }, vocabulary).map((part) => translate(part));
-  const explanation = ownWording ? undefined : vocabulary.messages.find((word) => word.name === message.kind)?.sentence;
-  const summary = [[...name, ...state].join(', '), explanation && translate(explanation)].filter(Boolean).join('. ');
+  const state = joinItems([...name, ...messageState({ ...message, epoch }, vocabulary, tag)], tag);
+  const [first = '', second] = [state, ownWording ? '' : explanation].filter(Boolean);
+  const summary = second ? texts.continued({ first, second }) : first;
   return {
-    title: place.length > 0 ? `${sentence} (${place.join(', ')})` : sentence,
+    title: place ? texts.message.withPlace({ sentence, place }) : sentence,
     facts: [summary, ...lines].join('\n'),
   };
 }
-
-/** What a name calls a message, if its wording is enough to tell. @type {Partial<Record<Wording, string>>} */
-const NOUNS = {
-  'message-vote-request': 'request for a vote',
-  'message-pre-vote-request': 'request for a pre-vote',
-  'message-heartbeat': 'heartbeat',
-  'message-noop': 'copy of a no-op',
-  'message-members': 'copy of a membership change',
-  'message-snapshot': 'snapshot',
-};
 
 /**
  * @param {MessageCard} message
  * @param {Wording} wording
  * @param {View} view
+ * @param {string} tag
  * @returns {string | undefined}
  */
-function nounOf(message, wording, view) {
+function nounOf(message, wording, view, tag) {
   const { content, label, reply, sign } = message;
-  const command = commandLabel(content) ?? label;
-  if (wording === 'message-copy') return `copy of ${command}`;
-  if (content?.type === 'entries') return `copies of ${content.count} entries`;
-  if (concernsClient(message, view)) return reply ? 'answer' : `request ${command}`;
-  if (sign) return sign === 'plus' ? 'yes' : 'no';
-  return NOUNS[wording];
+  const texts = labelTexts(tag).message;
+  const what = commandLabel(content) ?? label;
+  if (wording === 'copy') return texts.copy({ what });
+  if (content?.type === 'entries') return texts.copies({ count: content.count });
+  if (concernsClient(message, view)) return reply ? texts.answer : texts.request({ what });
+  if (sign) return sign === 'plus' ? texts.yes : texts.no;
+  /** @type {Partial<Record<Wording, string>>} */
+  const nouns = labelTexts(tag).noun;
+  return nouns[wording];
 }
 
 /**
@@ -266,11 +245,12 @@ function nounOf(message, wording, view) {
  * @param {MessageCard} message
  * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} [tag] of a language
  * @returns {string | undefined} undefined if only the protocol has words for it
  */
-export function messageName(message, view, vocabulary) {
+export function messageName(message, view, vocabulary, tag = 'en') {
   const wording = wordingOf(message, view, vocabulary, []);
-  const noun = wording && nounOf(message, wording, view);
-  const route = `from ${clientName(message.from)} to ${clientName(message.to)}`;
-  return noun && [noun, route, ...messageState(message, vocabulary)].join(', ');
+  const noun = wording && nounOf(message, wording, view, tag);
+  const route = labelTexts(tag).message.route({ from: localName(message.from, tag), to: localName(message.to, tag) });
+  return noun && joinItems([noun, route, ...messageState(message, vocabulary, tag)], tag);
 }

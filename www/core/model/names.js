@@ -37,9 +37,12 @@ export const shortName = (name) => name.replace(/^(\D)[^\d\s]*(?: (?=\d)|$)/, (_
  * The ID of a message, `n3->c2#9`, as `message from n3 to client 2`.
  *
  * @param {string} id
+ * @param {string} [tag] of a language
  */
-export const routeLabel = (id) =>
-  id.replace(/^(\w+)->(\w+)#.*/, (_, from, to) => `message from ${clientName(from)} to ${clientName(to)}`);
+export const routeLabel = (id, tag = 'en') =>
+  id.replace(/^(\w+)->(\w+)#.*/, (_, from, to) =>
+    nameTexts(tag).route({ from: localName(from, tag), to: localName(to, tag) }),
+  );
 
 /**
  * The number of a duplicate that the network made; 0 for the message itself.

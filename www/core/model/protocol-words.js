@@ -3,6 +3,7 @@
 // A recording has no vocabulary, so the key of each word is the name that frames and views carry. A word that no
 // built-in protocol has stays as it is.
 
+import { nameTexts } from './texts/names.js';
 import { protocolWordTexts } from './texts/protocol-words.js';
 
 /** @import { LabelContent } from './types.js' */
@@ -13,13 +14,24 @@ import { protocolWordTexts } from './texts/protocol-words.js';
  */
 const wordsOf = (group) => (name, tag) => protocolWordTexts(tag)[`${group}.${name}`]?.() ?? name;
 
-/** For `leader`, `pre-candidate` or `acceptor`. */
-export const roleName = wordsOf('role');
+/**
+ * For `leader`, `pre-candidate` or `acceptor`, and for the role that `markJoiningNodes` adds.
+ *
+ * @param {string} name
+ * @param {string} tag of a language
+ */
+export const roleName = (name, tag) => (name === 'joining' ? nameTexts(tag).joining : wordsOf('role')(name, tag));
 
 /** For `term`, `ballot` or `view`. */
 export const epochName = wordsOf('epoch');
 
-/** For one of a view's `commit_words`, such as `uncommitted`, `chosen` or `commitIndex`. */
+/** For the `slot` of a vocabulary: `index`. */
+export const slotName = wordsOf('slot');
+
+/** For the `kind` of a message: `request`. Names from a paper, such as `AppendEntries`, stay. */
+export const messageKindName = wordsOf('message');
+
+/** For the `committed` of a vocabulary, or one of a view's `commit_words`: `uncommitted`, `commitIndex`. */
 export const commitWord = wordsOf('commit');
 
 /** For `election` or `heartbeat`, without the word "timer". */

@@ -3,7 +3,10 @@
 // Calls, answers and effects stand in their order, not to scale. Linearizability depends on the order alone, and so
 // each bar is wide enough for its text.
 
-import { formatCount, formatMoment } from './format.js';
+import { formatMoment } from './format.js';
+import { labelText } from './protocol-words.js';
+import { joinItems, joinSentences } from './punctuation.js';
+import { labelTexts } from './texts/labels.js';
 
 /** @typedef {import('./types.js').LinearizabilityReport} LinearizabilityReport */
 /** @typedef {import('./types.js').KeyReport} KeyReport */
@@ -56,10 +59,14 @@ const TIME_WIDTH = 84;
  * An answer in one or two words.
  *
  * @param {ClientRequest} request
+ * @param {string} [tag] of a language
  */
-export function shortAnswer({ answer, returned }) {
+export function shortAnswer({ answer, returned }, tag = 'en') {
   if (returned === undefined) return '?';
-  return (answer ?? '').replace(/^key (.*): \S+$/, '$1');
+  // A history has only the text of an answer.
+  if (answer?.startsWith('key already exists: ')) return labelTexts(tag).request.keyExists;
+  if (answer?.startsWith('key not found: ')) return labelTexts(tag).request.keyNotFound;
+  return labelText(answer ?? '', tag);
 }
 
 /**
@@ -68,15 +75,17 @@ export function shortAnswer({ answer, returned }) {
  * @param {ClientRequest} request
  * @param {number | undefined} number its place in the order, if it took effect
  * @param {KeyReport} report
+ * @param {string} [tag] of a language
  */
-export function describeRequest({ client, text, answer, returned, asked, ended }, number, { verdict }) {
-  const parts = [`${client} ${text}: sent at ${formatMoment(asked.at)}`];
-  if (!ended) parts.push('no answer yet');
-  else if (returned === undefined) parts.push(`given up at ${formatMoment(ended.at)}, outcome unknown`);
-  else parts.push(`answered ${answer} at ${formatMoment(ended.at)}`);
-  if (number !== undefined) parts.push(`number ${number} in the order`);
-  else if (verdict === 'linearizable') parts.push('never took effect');
-  return parts.join(', ');
+export function describeRequest({ client, text, answer, returned, asked, ended }, number, { verdict }, tag = 'en') {
+  const texts = labelTexts(tag).request;
+  const parts = [texts.sent({ client, request: text, time: formatMoment(asked.at) })];
+  if (!ended) parts.push(texts.open);
+  else if (returned === undefined) parts.push(texts.abandoned({ time: formatMoment(ended.at) }));
+  else parts.push(texts.answered({ answer, time: formatMoment(ended.at) }));
+  if (number !== undefined) parts.push(texts.ordered({ number }));
+  else if (verdict === 'linearizable') parts.push(texts.withoutEffect);
+  return joinItems(parts, tag);
 }
 
 /**
@@ -322,11 +331,13 @@ export function firstOnPage({ requests, conflict }) {
  * The verdict about a key as a sentence.
  *
  * @param {KeyReport} report
+ * @param {string} [tag] of a language
  */
-export function describeVerdict({ key, verdict, requests, order, why }) {
-  if (verdict === 'not_linearizable') return `Not linearizable: ${why}`;
-  if (verdict === 'undecided') return `Undecided: too many requests for ${key} overlap.`;
-  const without = requests.length - order.length;
-  const rest = without > 0 ? ` ${formatCount(without, 'request')} without an answer never took effect.` : '';
-  return `Linearizable: one server, in the order of the numbers, gives the same ${formatCount(order.length, 'answer')}.${rest}`;
+export function describeVerdict({ key, verdict, requests, order, why }, tag = 'en') {
+  const texts = labelTexts(tag).verdict;
+  if (verdict === 'not_linearizable') return texts.violated({ why });
+  if (verdict === 'undecided') return texts.undecided({ key });
+  const sentences = [texts.linearizable({ count: order.length })];
+  if (requests.length > order.length) sentences.push(texts.withoutEffect({ count: requests.length - order.length }));
+  return joinSentences(sentences, tag);
 }

@@ -2,7 +2,8 @@
 
 import { keyOf } from './commands.js';
 import { quorumsOf } from './membership.js';
-import { clientName } from './names.js';
+import { localName } from './names.js';
+import { nameTexts } from './texts/names.js';
 
 /** @typedef {import('./types.js').View} View */
 /** @typedef {import('./types.js').NodeCard} NodeCard */
@@ -46,8 +47,10 @@ export function lacksMajority({ nodes }) {
  *
  * @param {View} view
  * @param {string} id
+ * @param {string} [tag] of a language
  */
-export const displayName = (view, id) => view.nodes.find((card) => card.id === id)?.name ?? clientName(id);
+export const displayName = (view, id, tag = 'en') =>
+  localName(view.nodes.find((card) => card.id === id)?.name ?? id, tag);
 
 /**
  * The moment of a view as scripts write it: `250ms`. If more events are due at the same time, the number of steps makes
@@ -83,19 +86,21 @@ export function findLastKey(view) {
  * What is wrong with a node's machine, the worst first.
  *
  * @param {Pick<NodeCard, 'up' | 'paused' | 'isolated'>} card
+ * @param {string} [tag] of a language
  */
-export const nodeProblems = ({ up, paused, isolated }) => [
-  ...(up ? [] : ['crashed']),
-  ...(paused ? ['paused'] : []),
-  ...(isolated ? ['isolated'] : []),
+export const nodeProblems = ({ up, paused, isolated }, tag = 'en') => [
+  ...(up ? [] : [nameTexts(tag).problem.crashed]),
+  ...(paused ? [nameTexts(tag).problem.paused] : []),
+  ...(isolated ? [nameTexts(tag).problem.isolated] : []),
 ];
 
 /**
  * The worst problem of a node's machine, or an empty text.
  *
  * @param {Pick<NodeCard, 'up' | 'paused' | 'isolated'>} card
+ * @param {string} [tag] of a language
  */
-export const nodeProblem = (card) => nodeProblems(card)[0] ?? '';
+export const nodeProblem = (card, tag = 'en') => nodeProblems(card, tag)[0] ?? '';
 
 /**
  * What a node claims that contradicts other nodes, after a violation. Empty if it contradicts none.

@@ -5,7 +5,9 @@
 
 import { operatorActions, startNodeAction } from './operator-actions.js';
 import { cutDirections, findPartitions } from './partitions.js';
+import { timerName } from './protocol-words.js';
 import { displayName, findLastKey } from './selectors.js';
+import { actionTexts } from './texts/actions.js';
 
 /** @typedef {import('./types.js').View} View */
 /** @typedef {import('./types.js').Vocabulary} Vocabulary */
@@ -17,7 +19,6 @@ import { displayName, findLastKey } from './selectors.js';
  *
  * @typedef {object} Action
  * @property {string} label
- * @property {{ kind: string, values: Record<string, string> }} [source] by which a label with a name is translated
  * @property {string} [key]
  * @property {string} [step] what the simulation does, as scripts write it; with a form, its beginning
  * @property {string[]} [steps] in place of `step`, for an action that takes several
@@ -36,36 +37,22 @@ import { displayName, findLastKey } from './selectors.js';
  */
 
 /**
- * @param {Action} action
- * @param {import('./message-words.js').Translate} translate
- * @returns {Action}
- */
-export const translateAction = (action, translate) => ({
-  ...action,
-  label: translate(action.label, action.source),
-  submenu: action.submenu?.map((each) => translateAction(each, translate)),
-  hint: action.hint && translate(action.hint),
-  disabledReason: action.disabledReason && translate(action.disabledReason),
-});
-
-const PAUSE_HINT = 'It keeps its state but does nothing, while the others go on. Messages wait for it.';
-
-/**
  * @param {Thing} thing
  * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} [tag] of a language
  * @returns {Action[]} empty if the thing no longer exists
  */
-export function actionsFor(thing, view, vocabulary) {
+export function actionsFor(thing, view, vocabulary, tag = 'en') {
   switch (thing.kind) {
     case 'node':
-      return nodeActions(thing.id, view, vocabulary);
+      return nodeActions(thing.id, view, vocabulary, tag);
     case 'message':
-      return messageActions(thing.id, view);
+      return messageActions(thing.id, view, tag);
     case 'link':
-      return linkActions(thing.from, thing.to, view);
+      return linkActions(thing.from, thing.to, view, tag);
     default:
-      return clientActions(thing.id, view);
+      return clientActions(thing.id, view, tag);
   }
 }
 
@@ -73,27 +60,36 @@ export function actionsFor(thing, view, vocabulary) {
  * @param {string} id
  * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} tag
  * @returns {Action[]}
  */
-function nodeActions(id, view, vocabulary) {
+function nodeActions(id, view, vocabulary, tag) {
   const card = view.nodes.find((node) => node.id === id);
   if (!card) return [];
-  const forExperts = expertActions(card, view, vocabulary).map((action) => ({ ...action, isForExperts: true }));
-  return [...basicActions(card, view, vocabulary?.main_timer), ...forExperts, ...actionsOnLinksOf(id, view)];
+  const forExperts = expertActions(card, view, vocabulary, tag).map((action) => ({ ...action, isForExperts: true }));
+  return [...basicActions(card, view, vocabulary?.main_timer, tag), ...forExperts, ...actionsOnLinksOf(id, view, tag)];
 }
 
 /**
  * Why a node can't do anything at the moment, if that is so.
  *
  * @param {NodeCard} card
+ * @param {string} tag
  */
-function whyStopped({ id, up, paused }) {
-  if (!up) return `${id} is crashed`;
-  return paused ? `${id} is paused` : undefined;
+function whyStopped({ id, up, paused }, tag) {
+  const { reason } = actionTexts(tag);
+  if (!up) return reason.crashed({ node: id });
+  return paused ? reason.paused({ node: id }) : undefined;
 }
 
-/** @param {string} timer */
-const timerLabel = (timer) => ({ label: `Fire ${timer} timer`, source: { kind: 'action-timer', values: { timer } } });
+/**
+ * @param {string} timer
+ * @param {string} tag
+ */
+function timerLabel(timer, tag) {
+  const texts = actionTexts(tag).timer;
+  return timer === 'election' || timer === 'heartbeat' ? texts[timer] : texts.other({ timer: timerName(timer, tag) });
+}
 
 /**
  * The first group in the menu of a node.
@@ -101,30 +97,34 @@ const timerLabel = (timer) => ({ label: `Fire ${timer} timer`, source: { kind: '
  * @param {NodeCard} card
  * @param {View} view
  * @param {string | undefined} mainTimer the timer that `timeout` fires by default, such as Raft's election timer
+ * @param {string} tag
  * @returns {Action[]}
  */
-function basicActions(card, view, mainTimer) {
+function basicActions(card, view, mainTimer, tag) {
+  const { node: labels, hint, reason } = actionTexts(tag);
   const { id } = card;
-  const stoppedReason = whyStopped(card);
+  const stoppedReason = whyStopped(card, tag);
   /** @type {Action[]} */
   const actions = [
-    card.up ? { label: 'Crash', key: 'X', step: `crash ${id}` } : { label: 'Restart', key: 'X', step: `restart ${id}` },
+    card.up
+      ? { label: labels.crash, key: 'X', step: `crash ${id}` }
+      : { label: labels.restart, key: 'X', step: `restart ${id}` },
   ];
   // The main timer keeps its entry while it isn't running. Other timers have one only while they run.
   if (mainTimer) {
     const isRunning = card.timers.some(({ name }) => name === mainTimer);
-    const disabledReason = stoppedReason ?? (isRunning ? undefined : 'the timer is not running');
-    actions.push({ ...timerLabel(mainTimer), key: 'T', step: `timeout ${id}`, disabledReason });
+    const disabledReason = stoppedReason ?? (isRunning ? undefined : reason.timerStopped);
+    actions.push({ label: timerLabel(mainTimer, tag), key: 'T', step: `timeout ${id}`, disabledReason });
   }
-  if (card.accepts_clients) actions.push({ label: 'Send a request…', key: 'C', form: 'request', operation: 'put' });
+  if (card.accepts_clients) actions.push({ label: labels.request, key: 'C', form: 'request', operation: 'put' });
   actions.push(
     card.paused
-      ? { label: 'Resume server', key: 'Z', step: `resume ${id}` }
-      : { label: 'Pause server', key: 'Z', step: `pause ${id}`, hint: PAUSE_HINT, disabledReason: stoppedReason },
+      ? { label: labels.resume, key: 'Z', step: `resume ${id}` }
+      : { label: labels.pause, key: 'Z', step: `pause ${id}`, hint: hint.pause, disabledReason: stoppedReason },
   );
-  actions.push(isolationAction(card, view));
+  actions.push(isolationAction(card, view, tag));
   for (const { name } of card.timers.filter((timer) => timer.name !== mainTimer)) {
-    actions.push({ ...timerLabel(name), step: `timeout ${id} ${name}`, disabledReason: stoppedReason });
+    actions.push({ label: timerLabel(name, tag), step: `timeout ${id} ${name}`, disabledReason: stoppedReason });
   }
   return actions;
 }
@@ -135,24 +135,26 @@ function basicActions(card, view, mainTimer) {
  * @param {NodeCard} card
  * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
+ * @param {string} tag
  * @returns {Action[]}
  */
-function expertActions(card, view, vocabulary) {
-  const adminCommands = vocabulary ? operatorActions(card, view, vocabulary) : [];
+function expertActions(card, view, vocabulary, tag) {
+  const { node: labels, hint, reason } = actionTexts(tag);
+  const adminCommands = vocabulary ? operatorActions(card, view, vocabulary, tag) : [];
   const isWriting = card.unflushed > 0;
   return [
     ...adminCommands.map((action, i) => ({ ...action, startsGroup: i === 0 })),
-    ...(vocabulary?.can_add_nodes ? [startNodeAction(view)] : []),
+    ...(vocabulary?.can_add_nodes ? [startNodeAction(view, tag)] : []),
     {
-      label: 'Crash during a write',
+      label: labels.tear,
       step: `tear ${card.id}`,
-      hint: 'Only part of the write reaches the disk.',
-      disabledReason: whyStopped(card) ?? (isWriting ? undefined : 'no write is in progress'),
+      hint: hint.tear,
+      disabledReason: whyStopped(card, tag) ?? (isWriting ? undefined : reason.notWriting),
       startsGroup: true,
     },
-    { label: 'Set disk speed…', form: 'disk', hint: 'How long a write takes.' },
-    { label: 'Backup and recovery…', form: 'recovery' },
-    ...clockActions(card.id, card.drift),
+    { label: labels.disk, form: 'disk', hint: hint.disk },
+    { label: labels.recovery, form: 'recovery' },
+    ...clockActions(card.id, card.drift, tag),
   ];
 }
 
@@ -161,16 +163,17 @@ function expertActions(card, view, vocabulary) {
  *
  * @param {string} id
  * @param {View} view
+ * @param {string} tag
  * @returns {Action[]}
  */
-function actionsOnLinksOf(id, view) {
+function actionsOnLinksOf(id, view, tag) {
+  const labels = actionTexts(tag).node;
   const cuts = cutDirections(view.links);
   return otherNodes(id, view).map((other, i) => {
     const isCut = cuts.has(`${id}->${other}`) || cuts.has(`${other}->${id}`);
-    const to = displayName(view, other);
+    const to = displayName(view, other, tag);
     return {
-      label: `${isCut ? 'Heal' : 'Cut'} link to ${to}`,
-      source: { kind: isCut ? 'action-heal-link' : 'action-cut-link', values: { to } },
+      label: isCut ? labels.healLink({ to }) : labels.cutLink({ to }),
       step: `${isCut ? 'heal' : 'cut'} ${id}--${other}`,
       startsGroup: i === 0,
       isAboutLink: true,
@@ -187,18 +190,20 @@ const otherNodes = (id, view) => view.nodes.map((node) => node.id).filter((other
 /**
  * @param {string} id
  * @param {string | undefined} drift
+ * @param {string} tag
  * @returns {Action[]}
  */
-function clockActions(id, drift) {
-  const same = (/** @type {string} */ speed) => (drift === speed ? `it is at ${speed} already` : undefined);
+function clockActions(id, drift, tag) {
+  const { node: labels, reason } = actionTexts(tag);
+  const same = (/** @type {string} */ speed) => (drift === speed ? reason.sameDrift({ drift }) : undefined);
   return [
-    { label: 'Clock 5% faster', key: '+', step: `drift ${id} +5%`, disabledReason: same('+5%') },
-    { label: 'Clock 5% slower', key: '-', step: `drift ${id} -5%`, disabledReason: same('-5%') },
+    { label: labels.faster, key: '+', step: `drift ${id} +5%`, disabledReason: same('+5%') },
+    { label: labels.slower, key: '-', step: `drift ${id} -5%`, disabledReason: same('-5%') },
     {
-      label: 'Reset clock speed',
+      label: labels.resetClock,
       key: '=',
       step: `drift ${id} 0%`,
-      disabledReason: drift ? undefined : 'the clock runs at normal speed',
+      disabledReason: drift ? undefined : reason.noDrift,
     },
   ];
 }
@@ -208,43 +213,47 @@ function clockActions(id, drift) {
  *
  * @param {NodeCard} card
  * @param {View} view
+ * @param {string} tag
  * @returns {Action}
  */
-function isolationAction({ id, isolated }, view) {
+function isolationAction({ id, isolated }, view, tag) {
+  const { node: labels, reason } = actionTexts(tag);
   const others = otherNodes(id, view);
   const isAlone = others.length === 0;
   if (!isolated || isAlone) {
-    const disabledReason = isAlone ? 'there is no other server' : undefined;
-    return { label: 'Isolate', key: 'P', step: `isolate ${id}`, disabledReason };
+    const disabledReason = isAlone ? reason.alone : undefined;
+    return { label: labels.isolate, key: 'P', step: `isolate ${id}`, disabledReason };
   }
   // No step heals the links of one node alone, so this heals all links. The label warns if that affects other nodes.
   const cuts = cutDirections(view.links);
   const healsOthers = findPartitions(others, cuts).length > 0 || [...cuts].some((cut) => !cut.split('->').includes(id));
-  return { label: healsOthers ? 'Reconnect (heals all links)' : 'Reconnect', key: 'P', step: 'heal' };
+  return { label: healsOthers ? labels.reconnectAll : labels.reconnect, key: 'P', step: 'heal' };
 }
 
 /**
  * @param {string} id
  * @param {View} view
+ * @param {string} tag
  * @returns {Action[]}
  */
-function messageActions(id, view) {
+function messageActions(id, view, tag) {
+  const { message: labels, reason } = actionTexts(tag);
   const message = view.messages.find((each) => each.id === id);
   /** @type {string | undefined} */
   let gone;
-  if (!message) gone = 'it has arrived';
-  else if (message.lost !== undefined) gone = 'it is lost';
-  const disabledReason = gone ?? (message?.held ? `${message.to} is paused` : undefined);
+  if (!message) gone = reason.arrived;
+  else if (message.lost !== undefined) gone = reason.lost;
+  const disabledReason = gone ?? (message?.held ? reason.paused({ node: message.to }) : undefined);
   // The step would force the message across, which is for scripts only.
   const isCut = message && cutDirections(view.links).has(`${message.from}->${message.to}`);
-  const undeliverable = disabledReason ?? (isCut ? 'the link is cut' : undefined);
+  const undeliverable = disabledReason ?? (isCut ? reason.linkCut : undefined);
   return [
-    { label: 'Drop', key: 'X', step: `drop ${id}`, disabledReason: gone },
-    { label: 'Duplicate', key: 'M', step: `duplicate ${id}`, disabledReason },
-    { label: 'Deliver now', key: 'D', step: `deliver ${id}`, disabledReason: undeliverable },
+    { label: labels.drop, key: 'X', step: `drop ${id}`, disabledReason: gone },
+    { label: labels.duplicate, key: 'M', step: `duplicate ${id}`, disabledReason },
+    { label: labels.deliver, key: 'D', step: `deliver ${id}`, disabledReason: undeliverable },
     // That is long enough for a later write to be committed first, and for the followers to hear of it.
-    { label: 'Delay by 200ms', step: `delay ${id} 200ms`, disabledReason },
-    { label: 'Delay…', form: 'delay', disabledReason },
+    { label: labels.delayBriefly, step: `delay ${id} 200ms`, disabledReason },
+    { label: labels.delay, form: 'delay', disabledReason },
   ];
 }
 
@@ -252,58 +261,55 @@ function messageActions(id, view) {
  * @param {string} from
  * @param {string} to
  * @param {View} view
+ * @param {string} tag
  * @returns {Action[]}
  */
-function linkActions(from, to, view) {
+function linkActions(from, to, view, tag) {
+  const { link: labels, reason } = actionTexts(tag);
   const cuts = cutDirections(view.links);
   const there = cuts.has(`${from}->${to}`);
   const back = cuts.has(`${to}->${from}`);
-  const ifCut = (/** @type {boolean} */ isCut) => (isCut ? 'it is cut' : undefined);
+  const ifCut = (/** @type {boolean} */ isCut) => (isCut ? reason.cut : undefined);
   const cutOneWay = (/** @type {string} */ sender, /** @type {string} */ receiver) => {
-    const values = { from: displayName(view, sender), to: displayName(view, receiver) };
     return {
-      label: `Cut from ${values.from} to ${values.to}`,
-      source: { kind: 'action-cut-one-way', values },
+      label: labels.cutOneWay({ from: displayName(view, sender, tag), to: displayName(view, receiver, tag) }),
       step: `cut ${sender}->${receiver}`,
       disabledReason: ifCut(cuts.has(`${sender}->${receiver}`)),
     };
   };
   return [
-    { label: 'Cut both ways', key: 'X', step: `cut ${from}--${to}`, disabledReason: ifCut(there && back) },
+    { label: labels.cut, key: 'X', step: `cut ${from}--${to}`, disabledReason: ifCut(there && back) },
     cutOneWay(from, to),
     cutOneWay(to, from),
     {
-      label: 'Heal',
+      label: labels.heal,
       key: 'H',
       step: `heal ${from}--${to}`,
-      disabledReason: there || back ? undefined : 'it is not cut',
+      disabledReason: there || back ? undefined : reason.notCut,
     },
-    { label: 'Set latency…', form: 'latency' },
+    { label: labels.latency, form: 'latency' },
   ];
 }
 
 /**
  * @param {string} id
  * @param {View} view
+ * @param {string} tag
  * @returns {Action[]}
  */
-function clientActions(id, view) {
+function clientActions(id, view, tag) {
+  const labels = actionTexts(tag).client;
   /** @type {Action[]} */
   const actions = [
-    { label: 'Write…', key: 'C', form: 'request', operation: 'put' },
-    { label: 'Read…', form: 'request', operation: 'get' },
-    { label: 'Delete…', form: 'request', operation: 'delete' },
+    { label: labels.writeForm, key: 'C', form: 'request', operation: 'put' },
+    { label: labels.readForm, form: 'request', operation: 'get' },
+    { label: labels.deleteForm, form: 'request', operation: 'delete' },
   ];
   const key = findLastKey(view);
   if (key) {
     actions.push(
-      {
-        label: `Read ${key}`,
-        source: { kind: 'action-read', values: { key } },
-        step: `get ${id} ${key}`,
-        startsGroup: true,
-      },
-      { label: `Delete ${key}`, source: { kind: 'action-delete', values: { key } }, step: `delete ${id} ${key}` },
+      { label: labels.read({ key }), step: `get ${id} ${key}`, startsGroup: true },
+      { label: labels.delete({ key }), step: `delete ${id} ${key}` },
     );
   }
   return actions;

@@ -2,11 +2,13 @@
 // with the data, as does a user's own protocol.
 //
 // The few words that a picture shows are in protocol-words.js, so that a recorded figure needn't load these texts:
-// `roleName`, `epochName`, `commitWord`, `timerName` and `labelText`.
+// `roleName`, `epochName`, `slotName`, `commitWord`, `timerName` and `labelText`.
 
 import { reword } from './names.js';
-import { epochName, roleName } from './protocol-words.js';
+import { commitWord, epochName, messageKindName, roleName, slotName } from './protocol-words.js';
 import { vocabularyTexts } from './texts/vocabulary.js';
+
+export { messageKindName };
 
 /** @import { OptionCard, ProtocolCard, Vocabulary } from './types.js' */
 
@@ -30,6 +32,9 @@ function translator(prefix, tag) {
   };
 }
 
+/** The Lab asks in every frame. @type {WeakMap<Vocabulary, { texts: object, copy: any }>} */
+const copies = new WeakMap();
+
 /**
  * A copy for display. Its sentences already have the names of the page, so they need no `reword`.
  *
@@ -42,6 +47,21 @@ function translator(prefix, tag) {
  * @returns {Omit<Card, keyof Labelled> & Labelled}
  */
 export function localVocabulary(vocabulary, tag) {
+  const texts = vocabularyTexts(tag);
+  const known = copies.get(vocabulary);
+  if (known?.texts === texts) return known.copy;
+  const copy = translateVocabulary(vocabulary, tag);
+  copies.set(vocabulary, { texts, copy });
+  return copy;
+}
+
+/**
+ * @template {Vocabulary & Partial<ProtocolCard>} Card
+ * @param {Card} vocabulary
+ * @param {string} tag
+ * @returns {Omit<Card, keyof Labelled> & Labelled}
+ */
+function translateVocabulary(vocabulary, tag) {
   const { word, sentence } = translator(vocabulary.protocol, tag);
   return {
     ...vocabulary,
@@ -49,8 +69,8 @@ export function localVocabulary(vocabulary, tag) {
     sentence: sentence('sentence', vocabulary.sentence),
     epoch: epochName(vocabulary.epoch, tag),
     slots: word('slots', vocabulary.slots),
-    slot: word('slot', vocabulary.slot),
-    committed: word('committed', vocabulary.committed),
+    slot: slotName(vocabulary.slot, tag),
+    committed: commitWord(vocabulary.committed, tag),
     applied: word('applied', vocabulary.applied),
     lead_attempts: word('lead_attempts', vocabulary.lead_attempts),
     membership_labels: vocabulary.membership_labels.map((label, at) => word(`membership.${at}`, label)),
@@ -104,9 +124,6 @@ export const optionGroupName = wordsOf('group');
 
 /** For the choice of a preset or of a way to read: `paper`, `lease`. */
 export const choiceName = wordsOf('choice');
-
-/** For the `kind` of a message: `request`. Names from a paper, such as `AppendEntries`, stay. */
-export const messageKindName = wordsOf('message');
 
 /** For a field of a server or a message: `last entry`. Names from a paper, such as `votedFor`, stay. */
 export const factName = wordsOf('fact');

@@ -1,14 +1,14 @@
 // What the menu of a thing offers in an app. The first action on the stage needs no menu, so this loads after it.
 
 import { findFreeClient, isDisconnected, lossSteps } from '../model/clients.js';
-import { menuHeading } from '../model/labels.js';
+import { menuHeading } from '../model/menu-heading.js';
 import { findLastKey, overwrites } from '../model/selectors.js';
 import { shortenMenu } from '../model/short-menu.js';
+import { actionTexts } from '../model/texts/actions.js';
 import { actionsFor } from '../model/thing-actions.js';
 
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('../model/thing-actions.js').Action} Action */
-/** @typedef {import('../model/message-words.js').Translate} Translate */
 
 /**
  * The panel that each form of an action needs; all others are in the inspector.
@@ -29,7 +29,8 @@ const MAX_TIMEOUTS = 8;
  */
 export function menuOf(app, thing) {
   const { view, vocabulary } = app.session;
-  const actions = actionsFor(thing, view, vocabulary).flatMap((action) => {
+  const { tag } = app.language;
+  const actions = actionsFor(thing, view, vocabulary, tag).flatMap((action) => {
     const { form, operation, key, disabledReason } = action;
     const isSupported = form === undefined || app.canShow(FORM_PANELS[form] ?? 'inspector');
     if (operation === 'put' && thing.kind !== 'link') {
@@ -37,7 +38,9 @@ export function menuOf(app, thing) {
       const reads = thing.kind === 'node' ? readActions(app, thing.id) : [];
       return isSupported ? [write, ...reads, action] : [{ ...write, key }, ...reads];
     }
-    return [isSupported ? action : { ...action, disabledReason: disabledReason ?? 'this view does not support it' }];
+    return [
+      isSupported ? action : { ...action, disabledReason: disabledReason ?? actionTexts(tag).reason.unsupported },
+    ];
   });
   return thing.kind === 'client' ? [...actions, connectionAction(app, thing.id)] : actions;
 }
@@ -49,17 +52,17 @@ export function menuOf(app, thing) {
  * @param {string} client
  * @returns {Action}
  */
-function connectionAction({ session }, client) {
+function connectionAction({ session, language }, client) {
+  const labels = actionTexts(language.tag).client;
   const { view } = session;
   // A limit counts the step for each link, so one click would use it up.
   const isLimited = session.goal()?.limits.some(({ step }) => step === 'steps' || step === 'loss');
   const common = { key: 'P', startsGroup: true, isForExperts: isLimited };
   if (!isDisconnected(view, client)) {
-    const source = { kind: 'action-disconnect', values: {} };
-    return { ...common, label: 'Disconnect', source, steps: lossSteps(view, client, '100%') };
+    return { ...common, label: labels.disconnect, steps: lossSteps(view, client, '100%') };
   }
   const usualLoss = view.network.loss === '100%' ? '0%' : view.network.loss;
-  return { ...common, label: 'Reconnect', steps: lossSteps(view, client, usualLoss) };
+  return { ...common, label: labels.reconnect, steps: lossSteps(view, client, usualLoss) };
 }
 
 /**
@@ -69,13 +72,13 @@ function connectionAction({ session }, client) {
  * @param {string} to
  * @returns {Action[]}
  */
-function readActions({ session }, to) {
+function readActions({ session, language }, to) {
   const { view, settings, outline } = session;
   const key = findLastKey(view);
   const isTelling = overwrites(settings) || outline.lines.some(({ step }) => step?.verb === 'get');
   if (!key || !isTelling) return [];
   const request = { client: findFreeClient(view), operation: 'get', key, to };
-  return [{ label: `Read ${key} here`, source: { kind: 'action-read-here', values: { key } }, request }];
+  return [{ label: actionTexts(language.tag).node.readHere({ key }), request }];
 }
 
 /**
@@ -87,9 +90,9 @@ function readActions({ session }, to) {
  */
 function writeAction(app, { kind, id }) {
   const request = app.suggestedWrite(kind === 'client' ? { client: id } : { to: id });
-  const values = { what: `${request.key}=${request.value}` };
-  if (kind === 'client') return { label: `Write ${values.what}`, source: { kind: 'action-write', values }, request };
-  return { label: `Write ${values.what} here`, source: { kind: 'action-write-here', values }, request };
+  const texts = actionTexts(app.language.tag);
+  const what = `${request.key}=${request.value}`;
+  return { label: kind === 'client' ? texts.client.write({ what }) : texts.node.writeHere({ what }), request };
 }
 
 /**
@@ -105,7 +108,7 @@ export function stageMenuOf(app, thing) {
   const used = wasm.read_outline(app.session.script()).lines.flatMap(({ step }) => step?.command ?? []);
   const isUsed = (step = '') => used.includes(wasm.read_step(step, vocabulary.protocol)?.command ?? '');
   const actions = menuOf(app, thing).filter(({ form, isForExperts, step }) => !form && (!isForExperts || isUsed(step)));
-  if (thing.kind === 'node') return withOvertaking(app, thing.id, shortenMenu(actions));
+  if (thing.kind === 'node') return withOvertaking(app, thing.id, shortenMenu(actions, app.language.tag));
   // The requests of a disconnected client would vanish without a caption.
   if (thing.kind === 'client' && isDisconnected(app.session.view, thing.id)) return [connectionAction(app, thing.id)];
   return actions;
@@ -120,7 +123,7 @@ export function stageMenuOf(app, thing) {
  * @param {Action[]} actions
  * @returns {Action[]}
  */
-function withOvertaking({ session }, id, actions) {
+function withOvertaking({ session, language }, id, actions) {
   // With pre-vote, or in a protocol without that option, a timeout need not raise the term. A task counts each one.
   const preVote = session.options().find(({ name }) => name === 'pre_vote');
   if (preVote?.value !== 'false' || preVote.node_values || session.goal()) return actions;
@@ -131,11 +134,7 @@ function withOvertaking({ session }, id, actions) {
   if (count < 2 || count > MAX_TIMEOUTS) return actions;
 
   const step = `timeout ${id}`;
-  const overtake = {
-    label: `Fire it ${count} times, to reach term ${term}`,
-    source: { kind: 'action-overtake', values: { count: `${count}`, term: `${term}` } },
-    steps: Array(count).fill(step),
-  };
+  const overtake = { label: actionTexts(language.tag).node.overtake({ count, term }), steps: Array(count).fill(step) };
   return actions.flatMap((action) => (action.step === step ? [action, overtake] : [action]));
 }
 
@@ -144,11 +143,11 @@ function withOvertaking({ session }, id, actions) {
  *
  * @param {import('./session.js').Session} session
  * @param {import('../model/labels.js').Thing} thing
- * @param {Translate} [translate]
+ * @param {string} [tag] of a language
  */
-export function headingOf(session, thing, translate) {
+export function headingOf(session, thing, tag = 'en') {
   const fields = thing.kind === 'message' ? session.messageDetails(thing.id)?.facts : undefined;
-  return menuHeading(thing, session.view, session.vocabulary, { fields, translate });
+  return menuHeading(thing, session.view, session.vocabulary, { fields, tag });
 }
 
 /**

@@ -1,6 +1,5 @@
 // The menu of a server, message, client or link.
 
-import { translateAction } from '../model/thing-actions.js';
 import { ENGLISH } from '../texts/languages.js';
 import { openMenu } from '../widgets/menu.js';
 import { headingOf, stageMenuOf } from './menus.js';
@@ -16,10 +15,10 @@ import { headingOf, stageMenuOf } from './menus.js';
  * @param {import('./panels.js').ThingMenuRequest} request
  * @param {import('../texts/languages.js').Language} [language]
  */
-export async function openThingMenu(app, host, { thing, at, heading, hidesFacts }, { tag, translate } = ENGLISH) {
+export async function openThingMenu(app, host, { thing, at, heading, hidesFacts }, { tag } = ENGLISH) {
   host.lang = tag;
-  const actions = stageMenuOf(app, thing).map((action) => translateAction(action, translate));
-  const { title, facts } = heading ? { title: heading, facts: '' } : headingOf(app.session, thing, translate);
+  const actions = stageMenuOf(app, thing);
+  const { title, facts } = heading ? { title: heading, facts: '' } : headingOf(app.session, thing, tag);
   let action = await openMenu(host, at, title, actions, hidesFacts ? '' : facts);
   if (action?.submenu) action = await openMenu(host, at, title, action.submenu);
   if (action) app.runAction(thing, action);

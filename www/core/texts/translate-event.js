@@ -4,7 +4,7 @@ import * as de from './de/live.js';
 import { plainText } from './plain-text.js';
 import { translateKind } from './by-kind.js';
 
-const kinds = { ...de.kinds, ...de.narration, ...de.messages, ...de.actions };
+const kinds = { ...de.kinds, ...de.narration };
 
 /**
  * @param {import('./phrases.js').Source} source

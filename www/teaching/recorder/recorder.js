@@ -11,7 +11,7 @@ import { errorMessage } from '../../core/model/errors.js';
 import { thingLabel } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
 import { shortenMenu } from '../../core/model/short-menu.js';
-import { actionsFor, translateAction } from '../../core/model/thing-actions.js';
+import { actionsFor } from '../../core/model/thing-actions.js';
 import { withCode } from '../../core/widgets/code.js';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
 import { recorderTexts } from './texts.js';
@@ -164,14 +164,13 @@ class Recorder {
     this.#motion.finish();
     const view = this.#view;
     const { vocabulary } = this.#session;
-    const { translate } = this.#language;
+    const { tag } = this.#language;
     const [writeLabel] = this.#words.steps.put(this.#find('.value').value || this.#offeredWrite);
-    const all = actionsFor(thing, view, vocabulary);
-    const actions = (thing.kind === 'node' ? shortenMenu(all) : all)
+    const all = actionsFor(thing, view, vocabulary, tag);
+    const actions = (thing.kind === 'node' ? shortenMenu(all, tag) : all)
       .filter(({ isForExperts, form, operation }) => !isForExperts && (!form || operation === 'put'))
-      .map((action) => translateAction(action, translate))
       .map((action) => (action.form ? { ...action, label: writeLabel } : action));
-    const { title, facts } = headingOf(this.#session, thing, translate);
+    const { title, facts } = headingOf(this.#session, thing, tag);
     const chosen = await openMenu(this.#root, at, title, actions, facts);
     const action = chosen?.submenu ? await openMenu(this.#root, at, title, chosen.submenu) : chosen;
     if (action?.form && 'id' in thing) this.#write(thing.kind === 'client' ? { client: thing.id } : { to: thing.id });

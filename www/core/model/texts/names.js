@@ -14,6 +14,15 @@ export const nameTexts = defineMessages('names', {
     coordinator: 'coordinator',
     server: 'server',
   },
+  route: 'message from {from} to {to}',
+  /** What is wrong with a server. */
+  problem: {
+    crashed: 'crashed',
+    paused: 'paused',
+    isolated: 'isolated',
+  },
+  /** The role of a new member that has not heard of its membership yet. */
+  joining: 'joining',
   join: {
     /** Two sentences, each with its final punctuation. */
     sentences: '{first} {second}',

@@ -3,6 +3,5 @@
 export { claims } from './claims.js';
 export { faults } from './experiments.js';
 export { kinds } from './kinds.js';
-export { actions, messages } from './messages.js';
 export { narration } from './narration.js';
 export { phrases } from './phrases.js';
