@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { englishCaption } from '../views/story/words.js';
-import { narration } from '../core/texts/en/narration.js';
+import { narrationTexts } from '../core/texts/narration.js';
 import { assertWorded, openNarrated } from './narrated.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { contradictions } from './stories.js';
@@ -44,7 +44,7 @@ test('each wrong act that a protocol reports has words in both languages', () =>
   const files = readdirSync(source, { recursive: true }).filter((file) => /^(raft|protocols).*\.rs$/.test(file));
   const code = files.map((file) => readFileSync(new URL(file, source), 'utf8')).join('');
   const reported = new Set(code.match(/(?<=")bug-[a-z-]+(?=")/g));
-  const worded = Object.keys(narration).filter((kind) => kind.startsWith('bug-'));
+  const worded = Object.keys(narrationTexts('en')).filter((kind) => kind.startsWith('bug-'));
   assert.deepEqual(worded.sort(), [...reported].sort());
   const values = { other: 'n2', term: 2, index: 3, verb: 'put', key: 'x', value: '1' };
   for (const kind of worded) assertWorded(englishCaption({ kind, who: 'n1', values, text: '' }, { nodes: [] }));

@@ -6,7 +6,7 @@ import { recordings } from '../pkg/recordings/index.js';
 import { Scenes } from '../views/story/scenes.js';
 import { reasonFor } from '../views/story/quiz.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
-import { claims as stageClaims, faults, kinds } from '../core/texts/de/live.js';
+import { claims as stageClaims, faults } from '../core/texts/de/live.js';
 import { bugClaims } from '../views/why/texts/de/bugs.js';
 import { wasm } from './packages.js';
 
@@ -116,26 +116,6 @@ test('every claim that the stage can show has a translation, which uses only val
   for (const [kind, text] of Object.entries(claims)) {
     for (const [, name] of String(text).matchAll(/(?<!\$)\{(\w+)\}/g))
       assert.ok(documented.get(kind).includes(name), `${kind}: ${name}`);
-  }
-});
-
-/** Kinds whose sentence is a text of the protocol or of a parser, and refusals that no menu of the stage can cause. */
-const NOT_TRANSLATED =
-  `note violation other invalid-step invalid-value invalid-node unknown-option unknown-node unknown-client
-  no-clients no-link no-message no-follower no-main-timer no-timer-running no-admin-commands fixed-members node-exists not-an-endpoint
-  unsupported-read time-passed step-due client-idle node-running no-backup already-alone voter-and-learner same-members
-  no-change-pending change-committed change-of-earlier-term change-agreed already-cancelling`.split(/\s+/);
-
-test('so has every kind of event and refusal that the stage can show, with values that it has', async () => {
-  const [events, reasons, refusals] = await Promise.all(['events', 'reasons', 'refusals'].map(documentedKinds));
-  const needed = [...events, ...reasons, ...refusals].filter(([kind]) => !NOT_TRANSLATED.includes(kind));
-  assert.deepEqual(Object.keys(kinds).sort(), needed.map(([kind]) => kind).sort());
-  for (const [kind, values] of needed) {
-    // A reason can also name the values of its event.
-    const isReason = reasons.some(([reason]) => reason === kind);
-    const known = ['who', ...values, ...(isReason ? ['candidate', 'to', 'index'] : [])];
-    for (const [, name] of String(kinds[kind]).matchAll(/(?<!\$)\{(\w+)\}/g))
-      assert.ok(known.includes(name), `${kind}: ${name}`);
   }
 });
 

@@ -59,7 +59,7 @@ export class SessionQueries {
    * The refusal that has this text, for translations.
    *
    * @param {string} text
-   * @returns {import('../texts/phrases.js').Source | undefined}
+   * @returns {import('../texts/by-kind.js').Source | undefined}
    */
   refusalOf(text) {
     return this.lastError?.message === text ? this.lastError : undefined;

@@ -1,21 +1,30 @@
-// Words an event or a refusal from its kind and its values. English needs this too, unlike the rest of phrases.js.
+// What a translation knows about an event, a refusal, a caption or a claim: its kind and its values.
 
-/** @import { Kinds, Source, Values } from './phrases.js' */
+import { localName } from '../model/names.js';
 
-/** A value that consists of nodes: `n1`, `n1 n2 | n3`, `n1->n3`. */
-const NODES = /^[nc]\d+(?:[ |>-]+[nc]\d+)*$/;
+/** @typedef {Record<string, string | number | boolean | string[]>} Values */
+/**
+ * An event, a refusal or a caption.
+ *
+ * @typedef {{ kind: string, values?: Values, who?: string, nameOf?: (id: string) => string }} Source
+ */
+
+/** The ID of a node or a client, or a name such as `acceptor 1`. */
+export const NAME = /[nc]\d+|[a-z]+ \d+/g;
+/** A value that consists of names: `n1`, `n1 n2 | n3`, `n1->n3`. */
+const NAMES = new RegExp(`^(?:${NAME.source})(?:[ |>→–-]+(?:${NAME.source}))*$`);
 /** These are the user's own words, even if they look like a node. */
 const STORED = ['key', 'value', 'found'];
 
 /**
- * Values with names in place of the IDs of nodes and clients.
+ * Values in which the nodes and clients have other names.
  *
  * @param {Values} values
- * @param {(id: string) => string} nameOf
+ * @param {(id: string) => string} nameOf returns what it doesn't know unchanged
  * @returns {Values}
  */
 export function nameValues(values, nameOf) {
-  const rename = (/** @type {string} */ text) => (NODES.test(text) ? text.replace(/[nc]\d+/g, nameOf) : text);
+  const rename = (/** @type {string} */ text) => (NAMES.test(text) ? text.replace(NAME, nameOf) : text);
   const named = { ...values };
   for (const [name, value] of Object.entries(values)) {
     if (Array.isArray(value)) named[name] = value.map(rename);
@@ -25,26 +34,16 @@ export function nameValues(values, nameOf) {
 }
 
 /**
- * @param {Source} source
- * @param {Kinds} kinds
- * @param {string} [and] stands before the last node of a set
- * @param {Kinds} [reasons] for `{why}`
- * @returns {string | undefined} undefined if the kind has no translation
+ * The values of a source and its subject `who`, with the names that the reader sees.
+ *
+ * @param {Omit<Source, 'kind'>} source its values may have IDs or the English names
+ * @param {string} tag of a language
  */
-export function translateKind(
-  { kind, values: own, who = '', nameOf = (id) => id },
-  kinds,
-  and = ', ',
-  reasons = kinds,
-) {
-  const values = nameValues({ ...own, who }, nameOf);
-  const write = (/** @type {Values[string]} */ value) =>
-    Array.isArray(value) ? value.join(', ').replace(/, (?=[^,]*$)/, and) : `${value}`;
-  /** @type {(text: Kinds[string] | undefined) => string | undefined} */
-  const fill = (text) =>
-    (typeof text === 'function' ? text(values) : text)?.replace(/\{(\w+)\}/g, (_, name) =>
-      name === 'why' ? (fill(reasons[`${values.why}`]) ?? '') : write(values[name]),
-    );
-  // A sentence can begin with a name such as `acceptor 1`. An ID keeps its small letter.
-  return fill(kinds[kind])?.replace(/^[a-z](?=[a-z]+[ :])(?=.*\.$)/, (letter) => letter.toUpperCase());
-}
+export const localValues = ({ values, who = '', nameOf = (id) => id }, tag) =>
+  nameValues({ ...values, who }, (id) => localName(nameOf(id), tag));
+
+/** The events that can also say what their node does about them, in the value `why`. */
+const INPUTS = ['message-received', 'timer-fired', 'timer-triggered', 'restarted'];
+
+/** @param {Source} event */
+export const hasReaction = ({ kind, values }) => INPUTS.includes(kind) && values?.why !== undefined;

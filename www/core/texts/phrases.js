@@ -2,22 +2,41 @@
 // none, so they are found by a phrase for all sentences that differ only in names and numbers:
 // `'# vote for #.': '# stimmen für #.'`.
 
-import { translateKind } from './by-kind.js';
-
-export { translateKind };
+import { nameValues } from './by-kind.js';
 
 /** @typedef {import('../model/types.js').BareClaim} BareClaim */
-/** @typedef {Record<string, string | number | boolean | string[]>} Values */
+/** @typedef {import('./by-kind.js').Values} Values */
+/** @typedef {import('./by-kind.js').Source} Source */
 /**
  * `{term}` stands for a value, `{who}` for the subject, and `{why}` for the text of a reason.
  *
  * @typedef {Record<string, string | ((values: Values) => string | undefined)>} Kinds
  */
+
 /**
- * An event or a refusal.
- *
- * @typedef {{ kind: string, values?: Values, who?: string, nameOf?: (id: string) => string }} Source
+ * @param {Source} source
+ * @param {Kinds} kinds
+ * @param {string} [and] stands before the last node of a set
+ * @param {Kinds} [reasons] for `{why}`
+ * @returns {string | undefined} undefined if the kind has no translation
  */
+export function translateKind(
+  { kind, values: own, who = '', nameOf = (id) => id },
+  kinds,
+  and = ', ',
+  reasons = kinds,
+) {
+  const values = nameValues({ ...own, who }, nameOf);
+  const write = (/** @type {Values[string]} */ value) =>
+    Array.isArray(value) ? value.join(', ').replace(/, (?=[^,]*$)/, and) : `${value}`;
+  /** @type {(text: Kinds[string] | undefined) => string | undefined} */
+  const fill = (text) =>
+    (typeof text === 'function' ? text(values) : text)?.replace(/\{(\w+)\}/g, (_, name) =>
+      name === 'why' ? (fill(reasons[`${values.why}`]) ?? '') : write(values[name]),
+    );
+  // A sentence can begin with a name such as `acceptor 1`. An ID keeps its small letter.
+  return fill(kinds[kind])?.replace(/^[a-z](?=[a-z]+[ :])(?=.*\.$)/, (letter) => letter.toUpperCase());
+}
 
 /**
  * Faults that differ only in their victims and their times have the same key, and can share a phrase.

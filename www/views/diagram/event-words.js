@@ -4,7 +4,9 @@
 // replays that step on a copy, and since that takes time, its answers are kept.
 
 import { englishCaption } from '../story/words.js';
+import { hasReaction } from '../../core/texts/by-kind.js';
 import { ENGLISH } from '../../core/texts/languages.js';
+import { violationValues } from '../../core/texts/violations.js';
 
 /** @typedef {import('../../core/session/session.js').Session} Session */
 /** @typedef {import('../../core/model/types.js').EventLine} EventLine */
@@ -68,12 +70,6 @@ function readStep(session, event) {
   return step;
 }
 
-/** The events that can also say what their node does about them, in the value `why`. */
-const INPUTS = ['message-received', 'timer-fired', 'timer-triggered', 'restarted'];
-
-/** @param {EventLine} event */
-const hasReaction = ({ kind, values }) => INPUTS.includes(kind) && values.why !== undefined;
-
 /**
  * An event as a whole sentence. Ask for several events in their order, which needs only one replay.
  *
@@ -97,12 +93,16 @@ export function wordEvent(session, event, language = ENGLISH) {
  *
  * @param {Session} session
  * @param {import('../../core/model/types.js').ViolationCard} violation
+ * @param {Pick<import('../../core/texts/languages.js').Language, 'translate'>} [language]
  */
-export function wordViolation(session, { invariant, at, text }) {
+export function wordViolation(session, violation, language = ENGLISH) {
+  const { invariant, at, text } = violation;
   const sameTime = session.events.filter((event) => event.kind === 'violation' && event.at === at);
   const event = sameTime.find(({ values }) => values.invariant === invariant);
-  if (event) return wordEvent(session, event);
-  return englishCaption({ kind: 'broken', values: { text }, text }, session.view).sentence;
+  if (event) return wordEvent(session, event, language);
+  const values = /** @type {Caption['values']} */ ({ invariant, ...violationValues(violation) });
+  const words = englishCaption({ kind: 'broken', values, text }, session.view);
+  return language.translate(words.sentence, words.event);
 }
 
 /**

@@ -12,7 +12,7 @@ import { sceneCaption } from './words.js';
 /**
  * @typedef {object} SceneFacts
  * @property {string} sentence
- * @property {import('../../core/texts/phrases.js').Source} [event] which the caption describes, for translations
+ * @property {import('../../core/texts/by-kind.js').Source} [event] which the caption describes, for translations
  * @property {boolean} [isState] whether the caption describes how things stand, and not what has happened
  * @property {number} [cue] the frame with which a caption that the stage has found becomes true
  * @property {import('./autoplay.js').Words} [meanwhile] what is true until then

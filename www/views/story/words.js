@@ -4,11 +4,10 @@
 import { eventSentence } from '../../core/model/captions.js';
 import { clientName } from '../../core/model/names.js';
 import { wordViolationText } from '../../core/texts/bare-claim.js';
-import { narration as english } from '../../core/texts/en/narration.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { plainText } from '../../core/texts/plain-text.js';
 import { pageNames } from '../../core/texts/names.js';
-import { translateKind } from '../../core/texts/by-kind.js';
+import { narrate } from '../../core/texts/narrate.js';
 
 /** @import { Narration, Caption, View } from '../../core/model/types.js' */
 /** @import { SceneFacts } from './scene-facts.js' */
@@ -50,7 +49,7 @@ export function englishCaption({ kind, who, values: rawValues, text }, view) {
   if (typeof rawValues.text === 'string') values.text = wordViolationText(rawValues.text, view);
   const event = { kind, who, values, nameOf };
   // A kind without a template, as from a user's protocol, falls back to the event's own text.
-  const words = translateKind(event, english, ' and ') ?? pageNames(eventSentence({ who, text }, nameOf), ENGLISH);
+  const words = narrate(event, 'en') ?? pageNames(eventSentence({ who, text }, nameOf), ENGLISH);
   return { sentence: plainText(asSentence(words)), event };
 }
 

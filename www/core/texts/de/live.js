@@ -3,5 +3,4 @@
 export { claims } from './claims.js';
 export { faults } from './experiments.js';
 export { kinds } from './kinds.js';
-export { narration } from './narration.js';
 export { phrases } from './phrases.js';
