@@ -144,7 +144,7 @@ export async function recordFirstPicture(from) {
   const animation = animate(frames, look);
   const variants = LANGUAGES.flatMap((tag) =>
     [false, true].map((isTouch) => {
-      const callout = frontPageTexts(tag).callout(isTouch);
+      const callout = frontPageTexts(tag).callout({ isTouch });
       const classes = `if-${tag} if-${isTouch ? 'touch' : 'mouse'}`;
       return { classes, options: { ...look, callout, tag, epochWord: epoch } };
     }),

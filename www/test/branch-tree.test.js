@@ -6,6 +6,7 @@ import {
   describeBranch,
   describeSharedEvents,
   firstDifferentSteps,
+  localBranchName,
 } from '../core/dialogs/branch-tree.js';
 
 /** @typedef {import('../core/dialogs/branch-tree.js').BranchNode} BranchNode */
@@ -67,4 +68,16 @@ test('the first different step of each branch has the title of the branch', () =
   assert.deepEqual(steps({ left, right }), ['A: crash n3', 'B: deliver n1->n2#4']);
   assert.deepEqual(steps({ right }), ['B: deliver n1->n2#4']);
   assert.deepEqual(steps({}), []);
+});
+
+test('the default names of branches are translated, but not those that the user has typed', () => {
+  const names = ['first run', 'crash n3 at 1.5s', 'from 250ms', 'look at this'];
+  assert.deepEqual(
+    names.map((name) => localBranchName(name, 'en')),
+    names,
+  );
+  assert.deepEqual(
+    names.map((name) => localBranchName(name, 'de')),
+    ['erster Lauf', 'crash n3 bei 1.5s', 'ab 250ms', 'look at this'],
+  );
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { COMMANDS } from '../core/session/commands.js';
-import { DESCRIPTIONS } from '../shell/startup/dialogs/help.js';
+import { helpTexts } from '../shell/startup/dialogs/texts/help.js';
 import { KEYS, commandFor, keyLabel, shortcutKey } from '../core/widgets/keys.js';
 
 const noFocus = { isText: false, isControl: false, usesArrows: false, usesPages: false, isModal: false };
@@ -15,6 +15,8 @@ const press = (key, modifiers = {}) => ({ key, ctrlKey: false, altKey: false, me
  * @param {object} [focus]
  */
 const commandOf = (key, focus = {}) => commandFor(press(key), { ...noFocus, ...focus })?.command;
+
+const DESCRIPTIONS = Object.assign({}, ...Object.values(helpTexts('en').keys));
 
 test('keys that users know keep their commands', () => {
   const known = {

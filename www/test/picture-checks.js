@@ -4,6 +4,7 @@
 // A picture may drop words for lack of room, unless it `isRoomy`. `same` and `holds` record one comparison each.
 
 import { epochClass } from '../core/model/epoch-colors.js';
+import { localName } from '../core/model/names.js';
 import { cardOf, inFlight, leads, peerOf } from './picture-history.js';
 import { colorOf, epochIn, has, isAt, shapesOf, spells, textOf, textsOf } from './picture-reader.js';
 import { overlaps } from './stage-boxes.js';
@@ -415,7 +416,9 @@ function checkMessage(moment, message, mark) {
   const { view, same, holds } = moment;
   const { id, from, to, shape, reply, sign, epoch, label } = message;
   const address = shapesOf(mark, 'address').find(({ text }) => text)?.text;
-  const nameOf = (process) => cardOf(view, process)?.name ?? `client ${process.slice(1)}`;
+  const englishName = (process) => cardOf(view, process)?.name ?? `client ${process.slice(1)}`;
+  const nameOf = (process) =>
+    moment.isGerman ? localName(englishName(process), 'de').toLowerCase() : englishName(process);
   if (address) same('address', id, address.toLowerCase(), `${nameOf(from)}→${nameOf(to)}`);
   if (shape === 'square' && !reply) return checkFlyingEntries(moment, message, mark);
 

@@ -1,6 +1,7 @@
 // The branches of a run as a tree, and the comparison of two branches in words.
 
-import { formatCount, formatMoment } from '../model/format.js';
+import { formatMoment } from '../model/format.js';
+import { branchTexts } from './texts/branches.js';
 
 /** @typedef {import('../model/types.js').BranchCard} BranchCard */
 /** @typedef {import('../model/types.js').Difference} Difference */
@@ -21,28 +22,46 @@ export function buildBranchTree(branches) {
 }
 
 /**
+ * The name of a branch in the reader's language. A saved run stores a default name as if the user had typed it, so only
+ * its form tells it apart.
+ *
+ * @param {string} name
+ * @param {string} tag of a language
+ */
+export function localBranchName(name, tag) {
+  const texts = branchTexts(tag).defaultName;
+  if (name === 'first run') return texts.first;
+  const [, step, time] = /^(?:from|(.+) at) ([\d.]+[um]?s)$/.exec(name) ?? [];
+  if (!time) return name;
+  return step ? texts.step({ step, time }) : texts.empty({ time });
+}
+
+/**
  * A title for each branch id. Branches with the same name also get their number.
  *
  * @param {BranchCard[]} branches
+ * @param {string} [tag] of a language
  * @returns {Map<number, string>}
  */
-export function branchTitles(branches) {
+export function branchTitles(branches, tag = 'en') {
   const isShared = (/** @type {string} */ name) => branches.filter((other) => other.name === name).length > 1;
-  return new Map(branches.map(({ id, name }) => [id, isShared(name) ? `${name} (${id})` : name]));
+  return new Map(branches.map(({ id, name }) => [id, localBranchName(name, tag) + (isShared(name) ? ` (${id})` : '')]));
 }
 
 /**
  * Where a branch starts, how long it is, and how much the user changed.
  *
  * @param {BranchCard} branch
+ * @param {string} [tag] of a language
  */
-export function describeBranch({ parent, fork, fork_steps: stepsBefore, end, manual_steps: changes }) {
+export function describeBranch({ parent, fork, fork_steps: stepsBefore, end, manual_steps: changes }, tag = 'en') {
+  const texts = branchTexts(tag).facts;
   const isFromStart = stepsBefore === 0 && parent === undefined;
-  const start = `starts at ${formatMoment(fork)}${parent === undefined ? ' of a deleted branch' : ''}`;
+  const start = (parent === undefined ? texts.startsInDeleted : texts.starts)({ time: formatMoment(fork) });
   const parts = [
-    isFromStart ? 'from the start' : start,
-    `${formatMoment(end)} long`,
-    changes === 0 ? 'no changes' : formatCount(changes, 'change'),
+    isFromStart ? texts.fromStart : start,
+    texts.length({ time: formatMoment(end) }),
+    texts.changes({ count: changes }),
   ];
   return parts.join('\u00a0· ');
 }
@@ -53,13 +72,14 @@ export function describeBranch({ parent, fork, fork_steps: stepsBefore, end, man
  * @param {Difference} difference
  * @param {string} leftTitle
  * @param {string} rightTitle
+ * @param {string} [tag] of a language
  */
-export function describeSharedEvents({ number, left, right }, leftTitle, rightTitle) {
-  const shared = formatCount(number - 1, 'event');
-  if (!left && !right) return `“${leftTitle}” and “${rightTitle}” are equal: ${shared}.`;
-  if (!left || !right) return `“${left ? rightTitle : leftTitle}” ends after ${shared}, equal so far.`;
-  if (number === 1) return 'They differ from the first event on.';
-  return number === 2 ? 'The first event is the same.' : `The first ${shared} are the same.`;
+export function describeSharedEvents({ number, left, right }, leftTitle, rightTitle, tag = 'en') {
+  const texts = branchTexts(tag).compare;
+  const count = number - 1;
+  if (!left && !right) return texts.equal({ left: leftTitle, right: rightTitle, count });
+  if (!left || !right) return texts.ends({ title: left ? rightTitle : leftTitle, count });
+  return count === 0 ? texts.noneShared : texts.shared({ count });
 }
 
 /**

@@ -11,13 +11,16 @@ import {
   firstDifferentSteps,
 } from './branch-tree.js';
 import { formatMoment } from '../model/format.js';
-import { rewordValue } from '../model/names.js';
+import { localName, rewordValue } from '../model/names.js';
+import { roleName } from '../model/protocol-words.js';
 import { displayName } from '../model/selectors.js';
+import { localVocabulary } from '../model/vocabulary.js';
+import { withMarkup } from '../texts/with-markup.js';
 import { withCode } from '../widgets/code.js';
 import { openDialog } from '../widgets/dialog.js';
+import { branchTexts } from './texts/branches.js';
 
 /** @typedef {import('../session/app.js').App} App */
-/** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').BranchCard} BranchCard */
 /** @typedef {import('../model/types.js').Difference} Difference */
 /** @typedef {import('./branch-tree.js').BranchNode} BranchNode */
@@ -31,7 +34,7 @@ export function openBranches(host, app) {
   const wasPlaying = clock.isPlaying;
   clock.isPlaying = false;
   app.clearFeedback('branches');
-  const body = openDialog(host, 'Branches of this run', 'branches', () => {
+  const body = openDialog(host, branchTexts(app.language.tag).title, 'branches', () => {
     unsubscribe();
     clock.isPlaying ||= wasPlaying;
     app.setFeedback('branches');
@@ -45,6 +48,7 @@ export function openBranches(host, app) {
 class BranchesDialog {
   #body;
   #app;
+  #texts;
   /** The branch that is being renamed. @type {number | undefined} */
   #renaming;
   /** The result of the last action. */
@@ -61,6 +65,7 @@ class BranchesDialog {
   constructor(body, app) {
     this.#body = body;
     this.#app = app;
+    this.#texts = branchTexts(app.language.tag);
     // Esc leaves the field first, then the dialog.
     body.closest('dialog')?.addEventListener('cancel', (event) => {
       if (this.#renaming === undefined) return;
@@ -71,10 +76,10 @@ class BranchesDialog {
 
   render() {
     const branches = this.#app.session.branches();
-    const titles = branchTitles(branches);
+    const titles = branchTitles(branches, this.#app.language.tag);
     const longest = Math.max(1, ...branches.map(({ end }) => end));
     render(
-      html`<p class="muted">A change in the past starts a new branch. The original run is kept.</p>
+      html`<p class="muted">${this.#texts.introduction}</p>
         <div class="branch-tree">${this.#tree(buildBranchTree(branches), titles, longest)}</div>
         <p class="note" role="status" tabindex="-1">${this.#note}</p>
         <p class="error" role="alert">${withCode(this.#app.feedback('branches'))}</p>
@@ -111,15 +116,13 @@ class BranchesDialog {
   #row(branch, title, longest) {
     const { id, current: isShown, fork, end } = branch;
     const width = (/** @type {number} */ time) => `width: ${((time / longest) * 100).toFixed(1)}%`;
-    const showError = isShown ? `“${title}” is already shown.` : undefined;
-    const deleteError = isShown
-      ? `“${title}” is the current branch. Switch to another branch before you delete it.`
-      : undefined;
+    const showError = isShown ? this.#texts.alreadyShown({ title }) : undefined;
+    const deleteError = isShown ? this.#texts.cannotDelete({ title }) : undefined;
     return html`<div class="branch ${isShown ? 'current' : ''}" aria-current=${isShown ? 'true' : nothing}>
       <div class="description">
         ${id === this.#renaming ? this.#renameForm(branch) : html`<b>${title}</b>`}
-        ${isShown ? html`<span class="badge">shown</span>` : nothing}
-        <span class="muted">${describeBranch(branch)}</span>
+        ${isShown ? html`<span class="badge">${this.#texts.shown}</span>` : nothing}
+        <span class="muted">${describeBranch(branch, this.#app.language.tag)}</span>
         <span class="duration" aria-hidden="true"
           ><span .style=${width(fork)}></span><span class="own" .style=${width(end - fork)}></span
         ></span>
@@ -135,22 +138,24 @@ class BranchesDialog {
   /**
    * A button that is not possible now can still have the focus, and then says why.
    *
-   * @param {'Show' | 'Rename' | 'Delete'} label
+   * @param {'Show' | 'Rename' | 'Delete'} kind
    * @param {string} title
    * @param {number} id
    * @param {string | undefined} error
    * @param {() => void} action
    */
-  #button(label, title, id, error, action) {
+  #button(kind, title, id, error, action) {
+    const words = this.#texts.actions[kind];
+    const name = words.name({ title });
     return html`<button
       type="button"
-      data-action="${label} ${id}"
-      aria-label="${label} ${title}${error ? `: ${error}` : ''}"
+      data-action="${kind} ${id}"
+      aria-label=${error ? this.#texts.disabledAction({ name, reason: error }) : name}
       title=${error ?? nothing}
       aria-disabled=${error ? 'true' : nothing}
       @click=${() => (error ? this.#showNote(error) : action())}
     >
-      ${label}
+      ${words.label}
     </button>`;
   }
 
@@ -164,8 +169,8 @@ class BranchesDialog {
       this.#stopRenaming();
     };
     return html`<form class="rename-form" @submit=${submit}>
-      <input name="name" size="34" autocomplete="off" aria-label="Name of the branch" .value=${name} />
-      <button type="submit">Save</button>
+      <input name="name" size="34" autocomplete="off" aria-label=${this.#texts.nameField} .value=${name} />
+      <button type="submit">${this.#texts.save}</button>
     </form>`;
   }
 
@@ -190,7 +195,7 @@ class BranchesDialog {
    * @param {string} title
    */
   #show(id, title) {
-    if (this.#app.switchBranch(id)) this.#showNote(`“${title}” is shown now.`);
+    if (this.#app.switchBranch(id)) this.#showNote(this.#texts.nowShown({ title }));
   }
 
   /**
@@ -199,7 +204,7 @@ class BranchesDialog {
    */
   #delete(id, title) {
     if (!this.#app.deleteBranch(id)) return;
-    this.#showNote(`“${title}” is deleted.`);
+    this.#showNote(this.#texts.deleted({ title }));
     // The button that had the focus is gone.
     /** @type {HTMLElement | null} */ (this.#body.querySelector('.note'))?.focus();
   }
@@ -232,15 +237,15 @@ class BranchesDialog {
       >`;
     };
     const [leftTitle, rightTitle] = [left, right].map((id) => titles.get(id) ?? '');
-    const { view } = this.#app.session;
-    return html`<div class="row comparison-form" role="group" aria-label="Compare two branches">
-        ${select(0, left, 'Compare')} ${select(1, right, 'with')}
+    const texts = this.#texts.compare;
+    return html`<div class="row comparison-form" role="group" aria-label=${texts.title}>
+        ${select(0, left, texts.left)} ${select(1, right, texts.right)}
       </div>
       <div class="difference" aria-live="polite">
         ${
           left === right
-            ? html`<p>Choose two different branches.</p>`
-            : differenceTemplate(this.#compare(branches, left, right), leftTitle, rightTitle, view)
+            ? html`<p>${texts.same}</p>`
+            : differenceTemplate(this.#compare(branches, left, right), leftTitle, rightTitle, this.#app)
         }
       </div>`;
   }
@@ -281,45 +286,57 @@ class BranchesDialog {
  * @param {Difference | undefined} difference
  * @param {string} leftTitle
  * @param {string} rightTitle
- * @param {View} view
+ * @param {App} app
  */
-function differenceTemplate(difference, leftTitle, rightTitle, view) {
-  if (!difference) return html`<p>These branches cannot be compared.</p>`;
-  const steps = firstDifferentSteps(difference, leftTitle, rightTitle);
-  const stepTemplates = steps.map(
-    ({ title, at, step, by_hand: isByUser }, i) =>
-      html`${i > 0 ? '; ' : ''}on “${title}” at ${formatMoment(at)} <code>${step}</code>${isByUser ? ' (by you)' : ''}`,
+function differenceTemplate(difference, leftTitle, rightTitle, app) {
+  const { tag } = app.language;
+  const { compare, table } = branchTexts(tag);
+  if (!difference) return html`<p>${compare.impossible}</p>`;
+  const [first, second] = firstDifferentSteps(difference, leftTitle, rightTitle).map(
+    ({ title, at, step, by_hand: isByUser }) =>
+      withMarkup(compare.step, { step: html`<code>${step}</code>` }, { title, time: formatMoment(at), isByUser }),
   );
+  const event = second ? compare.eventOnBoth : compare.event;
   const nodes = difference.differences;
   return html`<p>
-      ${describeSharedEvents(difference, leftTitle, rightTitle)}
-      ${steps.length > 0 ? html`Event ${difference.number.toLocaleString('en')}: ${stepTemplates}.` : nothing}
+      ${describeSharedEvents(difference, leftTitle, rightTitle, tag)}
+      ${first ? withMarkup(event, { first, second }, { number: difference.number }) : nothing}
     </p>
     ${
       nodes.length > 0
-        ? html`<div class="scroll" tabindex="0" role="group" aria-label="What differs">
+        ? html`<div class="scroll" tabindex="0" role="group" aria-label=${table.title}>
             <table class="plain">
               <caption>
-                Differences just after that event
+                ${table.caption}
               </caption>
               <thead>
                 <tr>
-                  ${['server', 'what', leftTitle, rightTitle].map((head) => html`<th scope="col">${head}</th>`)}
+                  ${[table.server, table.what, leftTitle, rightTitle].map((head) => html`<th scope="col">${head}</th>`)}
                 </tr>
               </thead>
               <tbody>
-                ${nodes.map(
-                  ({ node, what, left, right }) =>
-                    html`<tr>
-                      <th scope="row">${displayName(view, node)}</th>
-                      <td>${what}</td>
-                      <td>${rewordValue(left)}</td>
-                      <td>${rewordValue(right)}</td>
-                    </tr>`,
-                )}
+                ${nodes.map((each) => differenceRow(each, app))}
               </tbody>
             </table>
           </div>`
         : nothing
     }`;
+}
+
+/**
+ * @param {Difference['differences'][number]} difference
+ * @param {App} app
+ */
+function differenceRow({ node, what, left, right }, { session: { view, vocabulary }, language: { tag } }) {
+  /** @type {Record<'names' | 'values', Record<string, string | undefined>>} */
+  const { names, values } = branchTexts(tag).table;
+  const word = /** @type {const} */ (['epoch', 'committed', 'applied']).find((name) => vocabulary[name] === what);
+  const textOf = (/** @type {string} */ value) =>
+    what === 'role' ? roleName(value, tag) : (values[value] ?? rewordValue(value));
+  return html`<tr>
+    <th scope="row">${localName(displayName(view, node), tag)}</th>
+    <td>${word ? localVocabulary(vocabulary, tag)[word] : (names[what] ?? what)}</td>
+    <td>${textOf(left)}</td>
+    <td>${textOf(right)}</td>
+  </tr>`;
 }

@@ -12,6 +12,7 @@ import css from '../styles/picture-file.css?text';
 import { copyText } from '../widgets/clipboard.js';
 import { openDialog } from '../widgets/dialog.js';
 import { saveFile } from '../widgets/save-file.js';
+import { embedTexts } from './texts/embed.js';
 
 /**
  * The scene on screen.
@@ -84,9 +85,10 @@ const markdown = (sentence, file) => `![${oneLine(sentence).replace(/[[\]\\<`]/g
 /**
  * @param {HTMLElement | undefined} stage
  * @param {Moment} moment
+ * @param {ReturnType<typeof embedTexts>['ways']} words
  * @returns {Way[]}
  */
-function listWays(stage, moment) {
+function listWays(stage, moment, words) {
   const { story = 'raft', scene, recording, hidden } = moment;
   const picture = (/** @type {string} */ file) => ({
     file,
@@ -94,27 +96,25 @@ function listWays(stage, moment) {
   });
   const root = /** @type {HTMLElement} */ (stage);
   /** @type {Way[]} */
-  const ways = [
-    { name: 'Element', use: 'For web pages. Readers can go through the story.', text: elementSnippet(moment) },
-  ];
+  const ways = [{ ...words.element, text: elementSnippet(moment) }];
   if (moment.story) {
-    ways.push({ name: 'Frame', use: 'For sites that allow frames but no scripts.', text: frameSnippet(moment) });
+    ways.push({ ...words.frame, text: frameSnippet(moment) });
   }
   if (!stage) return ways;
   return [
     ...ways,
     {
-      ...{ name: 'Animated SVG', use: 'For a README on GitHub, and for slides in a browser. It plays this scene.' },
+      ...words.animated,
       ...picture(`${story}-${scene}-animated.svg`),
       draw: () => pictureFile(recording, recording.scenes.length, { css, isAnimated: true, hidden }),
     },
     {
-      ...{ name: 'SVG', use: 'For slides, handouts and print. It is sharp at any size.' },
+      ...words.svg,
       ...picture(`${story}-${scene}.svg`),
       draw: () => exportSvg(root).text,
     },
     {
-      ...{ name: 'PNG', use: 'For chats, and for programs that cannot show SVG.' },
+      ...words.png,
       ...picture(`${story}-${scene}.png`),
       draw: () => toPng(exportSvg(root)),
     },
@@ -125,10 +125,12 @@ function listWays(stage, moment) {
  * @param {HTMLElement} host
  * @param {HTMLElement | undefined} stage the visible stage
  * @param {Moment} moment
+ * @param {string} tag of a language
  */
-export function openEmbed(host, stage, moment) {
-  const body = openDialog(host, 'Embed this scene', 'embed');
-  const ways = listWays(stage, moment);
+export function openEmbed(host, stage, moment, tag) {
+  const texts = embedTexts(tag);
+  const body = openDialog(host, texts.title, 'embed');
+  const ways = listWays(stage, moment, texts.ways);
   /** What the last button has done. @type {{ way?: Way, result?: string }} */
   let done = {};
   const run = (/** @type {Way} */ way, /** @type {() => Promise<string>} */ action) => async () => {
@@ -137,11 +139,11 @@ export function openEmbed(host, stage, moment) {
   };
   const save = async (/** @type {Way} */ { file = '', draw: drawFile }) => {
     saveFile(file, (await drawFile?.()) ?? '');
-    return `Saved as ${file}.`;
+    return texts.saved({ file });
   };
   const section = (/** @type {Way} */ way) => {
     const { name, use, text, file } = way;
-    const copy = () => copyText(text, body.querySelector(`[aria-label="${name}"]`));
+    const copy = () => copyText(text, body.querySelectorAll('textarea')[ways.indexOf(way)]);
     return html`<section>
       <h3>${name}</h3>
       <p>${use}</p>
@@ -153,22 +155,22 @@ export function openEmbed(host, stage, moment) {
         aria-label=${name}
         .value=${text}
       ></textarea>
-      <button type="button" aria-label="Copy ${name}" @click=${run(way, copy)}>Copy</button>
+      <button type="button" aria-label=${texts.copyWay({ name })} @click=${run(way, copy)}>${texts.copy}</button>
       ${
         file
-          ? html`<button type="button" aria-label="Save ${name}" title=${file} @click=${run(way, () => save(way))}>
-              Save
+          ? html`<button
+              type="button"
+              aria-label=${texts.saveWay({ name })}
+              title=${file}
+              @click=${run(way, () => save(way))}
+            >
+              ${texts.save}
             </button>`
           : nothing
       }
       <p role="status">${done.way === way ? done.result : ''}</p>
     </section>`;
   };
-  const draw = () =>
-    render(
-      html`${ways.map(section)}
-      ${stage ? nothing : html`<p>To export a picture, choose Columns in the Lab, then open this dialog again.</p>`}`,
-      body,
-    );
+  const draw = () => render(html`${ways.map(section)} ${stage ? nothing : html`<p>${texts.noStage}</p>`}`, body);
   draw();
 }

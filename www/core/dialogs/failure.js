@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { copyText } from '../widgets/clipboard.js';
+import { failureTexts } from './texts/failures.js';
 
 /** @typedef {import('../session/app.js').App} App */
 /** @typedef {import('../session/step-log.js').PanicReport} PanicReport */
@@ -60,6 +61,7 @@ export function renderFailure(host, app) {
     render(nothing, host);
     return;
   }
+  const texts = failureTexts(app.language.tag).panic;
   const report = formatReport(failure);
   const copy = async (/** @type {Event} */ event) => {
     const button = /** @type {HTMLButtonElement} */ (event.currentTarget);
@@ -73,12 +75,12 @@ export function renderFailure(host, app) {
       aria-labelledby="failure-title"
       aria-describedby="failure-text"
     >
-      <h2 id="failure-title">The simulation has stopped</h2>
-      <p id="failure-text">This is a bug in Raft Playground. A developer can reproduce it from this report.</p>
-      <textarea readonly rows="8" aria-label="Settings and steps" .value=${report}></textarea>
+      <h2 id="failure-title">${texts.title}</h2>
+      <p id="failure-text">${texts.text}</p>
+      <textarea readonly rows="8" aria-label=${texts.report} .value=${report}></textarea>
       <div class="row">
-        <button type="button" @click=${copy}>Copy the report</button>
-        <button type="button" class="primary" @click=${() => app.start(failure.settings)}>Start again</button>
+        <button type="button" @click=${copy}>${texts.copy}</button>
+        <button type="button" class="primary" @click=${() => app.start(failure.settings)}>${texts.restart}</button>
       </div>
     </section>`,
     host,

@@ -3,6 +3,7 @@
 import { sizeError } from '../session/open-scenario.js';
 import { readPastedText } from '../session/share-link.js';
 import { decodeText } from '../model/decode-text.js';
+import { failureTexts } from './texts/failures.js';
 
 /** @typedef {import('../session/share-link.js').TextOrError} TextOrError */
 /** @typedef {import('../session/wasm.js').Wasm} Wasm */
@@ -36,10 +37,12 @@ export const fileName = (title, now) => `${titleAsName(title)}-${(now / 1e6).toF
  *
  * @param {Wasm} wasm
  * @param {File} file
+ * @param {string} [tag] of a language
  * @returns {Promise<TextOrError>}
  */
-export async function readScenarioFile(wasm, file) {
-  const name = `“${file.name}”`;
+export async function readScenarioFile(wasm, file, tag = 'en') {
+  const texts = failureTexts(tag).file;
+  const name = texts.name({ name: file.name });
   const error = sizeError(wasm, name, file);
   if (error) return { error };
   /** @type {ArrayBuffer} */
@@ -47,12 +50,12 @@ export async function readScenarioFile(wasm, file) {
   try {
     bytes = await file.arrayBuffer();
   } catch {
-    return { error: `Cannot read ${name}. It may be a directory, or it may have been deleted.` };
+    return { error: texts.unreadable({ name }) };
   }
   /** @type {string | undefined} */
   let warning;
   const text = decodeText(bytes, (sentence) => (warning = sentence));
-  if (text === undefined) return { error: `${name} is not a text file.` };
+  if (text === undefined) return { error: texts.noText({ name }) };
   // The file may contain a link.
   const result = await readPastedText(text);
   return warning ? { ...result, warning } : result;
@@ -87,12 +90,14 @@ export async function findHistory({ files, text }) {
  *
  * @param {Wasm} wasm
  * @param {import('../widgets/drop.js').Dropped} dropped
+ * @param {string} [tag] of a language
  * @returns {Promise<TextOrError>}
  */
-export async function readDropped(wasm, { files, text }) {
-  if (files.length > 1) return { error: `Drop one file, not ${files.length}.` };
-  if (files.length === 1) return readScenarioFile(wasm, files[0]);
-  if (text.trim() === '') return { error: 'Drop a story file or its text.' };
-  const error = sizeError(wasm, 'This text', text);
+export async function readDropped(wasm, { files, text }, tag = 'en') {
+  const texts = failureTexts(tag).file;
+  if (files.length > 1) return { error: texts.several({ count: files.length }) };
+  if (files.length === 1) return readScenarioFile(wasm, files[0], tag);
+  if (text.trim() === '') return { error: texts.nothing };
+  const error = sizeError(wasm, texts.droppedText, text);
   return error ? { error } : readPastedText(text);
 }

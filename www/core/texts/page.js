@@ -18,6 +18,8 @@ export const pageTexts = defineMessages('page', {
   why: 'Why?',
   whyHint: 'The causes, and the rule that fired last',
   check: 'Check a history',
+  /** The name of the stage for screen readers. */
+  story: 'Story',
 
   // The menu "More".
   again: 'Start over',
@@ -36,6 +38,8 @@ export const pageTexts = defineMessages('page', {
   ordinaryText: 'Ordinary text',
   dark: 'Dark theme',
   light: 'Light theme',
+  /** Keep the English word beside yours, for a reader who doesn't know your language. */
+  language: 'Language…',
   help: 'Keys and legend',
 
   // The menu "Share".
@@ -47,8 +51,14 @@ export const pageTexts = defineMessages('page', {
   embed: 'Embed or save the picture…',
   file: 'Save or open a file…',
   noQuestion: 'This scene has no question.',
+  noScene: 'This story has no such scene.',
+  noSceneAfterEnd: 'This story has no such scene, so its last scene is shown.',
+  noFullScreen: 'Full screen is not available here.',
+  unknownView: 'Unknown view “{view}”. Choose one of {views}.',
   home: 'Front page',
   notLoaded: {
+    /** `reason` comes from the browser. */
+    cluster: 'The cluster could not be loaded: {reason}. Reload the page.',
     menus: 'The menus could not be loaded, so keys such as X do not act on the selected server.',
     styles: 'A style sheet could not be loaded, so parts of this page may look wrong.',
     table: 'The table that describes the picture for screen readers could not be loaded.',

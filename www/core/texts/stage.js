@@ -14,7 +14,12 @@ export const stageTexts = defineMessages('stage', {
   more: 'More',
   scene: 'Scene {number}',
   sceneOf: '{number} of {total}',
+  /** Tells two events apart whose captions are the same. */
+  numberedEvent: '{caption} (event {number})',
+  firstScene: 'This is the first scene.',
   figure: 'The cluster',
+  /** `reason` comes from the browser. */
+  notLoaded: 'This figure could not be loaded. Reload the page. ({reason})',
   rules: 'Rules',
   wait: 'One moment…',
   tryIt: 'Try it yourself',

@@ -1,7 +1,7 @@
 // Loads the file of a scenario. A figure that only plays a recording never needs this.
 
 import { decodeText } from '../../core/model/decode-text.js';
-import { texts } from './texts/en/source.js';
+import { texts } from './source-errors.js';
 
 /**
  * @param {URL} url

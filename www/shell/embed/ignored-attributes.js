@@ -35,7 +35,7 @@ export async function findIgnoredAttributes(names, hasInlineScenario) {
   for (const name of names) {
     const problem = problemWith(name);
     if (!problem) continue;
-    const { texts } = await import('./texts/en/warnings.js');
+    const { texts } = await import('./attribute-warnings.js');
     warnings.push(texts[problem](name));
   }
   return warnings;

@@ -4,7 +4,7 @@
 // play, so whatever else is noticed here is only a warning.
 
 import { STEPS } from './inline-scenario.js';
-import { texts } from './texts/en/source.js';
+import { texts } from './source-errors.js';
 
 /** @typedef {Pick<Element, 'textContent' | 'parentElement' | 'nextSibling'>} Host */
 /** @typedef {import('./inline-scenario.js').InlineScenario} InlineScenario */

@@ -4,6 +4,7 @@ import { findScene } from '../../core/model/scene-ids.js';
 import { Scenes } from '../../views/story/scenes.js';
 import { LabView } from '../../views/lab/lab-view.js';
 import { renderFailure } from '../../core/dialogs/failure.js';
+import { withTexts } from '../../core/texts/catalogs.js';
 import { PANEL_NAMES } from '../../views/lab/panels/index.js';
 import { LiveRun } from './live-run.js';
 
@@ -27,16 +28,17 @@ export class LabElement {
   /**
    * @param {ElementContext} context
    * @param {import('./live-run.js').RunSource} source
+   * @param {import('../../core/texts/languages.js').Language} language
    * @returns {Promise<LabElement>}
    * @throws {Error} if the run cannot be opened
    */
-  static async open(context, source) {
+  static async open(context, source, language) {
     const { attributes, root, signal } = context;
     const [menus, failures] = ['menus', 'failures'].map((className) =>
       Object.assign(document.createElement('div'), { className }),
     );
     root.replaceChildren(menus, failures);
-    const run = await LiveRun.open(context, source, PANEL_NAMES);
+    const run = await LiveRun.open(context, source, language, PANEL_NAMES);
     run.listenToInput();
     const { app } = run;
     const { panels } = attributes.read(app.session.wasm, PANEL_NAMES);
@@ -44,7 +46,7 @@ export class LabElement {
     view.setVisible(true);
     signal.addEventListener('abort', () => view.destroy());
     app.addPanel('branches', () =>
-      app.load(async () => (await import('../../core/dialogs/branches.js')).openBranches(menus, app)),
+      app.load(async () => (await import('../../core/dialogs/branches.js').then(withTexts)).openBranches(menus, app)),
     );
     sendEvents(app, context);
     return new LabElement(run, view);

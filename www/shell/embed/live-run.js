@@ -83,10 +83,11 @@ export class LiveRun {
   /**
    * @param {ElementContext} context
    * @param {RunSource} source
+   * @param {import('../../core/texts/languages.js').Language} language
    * @param {readonly string[]} [panelNames]
    * @throws {Error} if the run cannot be opened
    */
-  static async open(context, source, panelNames = []) {
+  static async open(context, source, language, panelNames = []) {
     const { moment, session: started } = source;
     const text = source.text ?? (await fetchScenario(context.element, source.name));
     const { attributes, signal, root } = context;
@@ -94,6 +95,7 @@ export class LiveRun {
     const { settings, speed, errors } = attributes.read(wasm, panelNames);
     const session = started ?? new Session(wasm, settings);
     const app = new App(session, new SessionPlayer(session, !prefersStillness()));
+    app.language = language;
     const run = new LiveRun(context, panelNames, app);
     run.#settings = JSON.stringify(settings);
     app.player.clock.speed = speed;

@@ -14,7 +14,7 @@ export { readInlineScenario } from './scenario-source.js';
  * @throws {Error} if the run cannot be opened
  */
 export async function openLive(context, source, language) {
-  const run = await LiveRun.open(context, source);
+  const run = await LiveRun.open(context, source, language);
   const menus = Object.assign(document.createElement('div'), { className: 'menus' });
   context.root.append(menus);
   run.app.addPanel('menu', (request) => openThingMenu(run.app, menus, request, language));

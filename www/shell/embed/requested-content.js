@@ -3,7 +3,7 @@
 import { settingNames } from '../../pkg/recordings/index.js';
 import { FIRST_STORY } from '../../views/story/recording.js';
 import { findInlineScenario } from './inline-scenario.js';
-import { texts } from './texts/en/element.js';
+import { texts } from './element-errors.js';
 
 /** Attributes with a fixed choice. An empty value is the default. */
 const CHOICES = {

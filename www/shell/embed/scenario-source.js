@@ -5,7 +5,7 @@ import { loadWasm } from '../../core/session/wasm.js';
 import { fetchText } from './fetch-text.js';
 import { chooseInlineText } from './inline-damage.js';
 import { urlOfScenario } from './package-files.js';
-import { texts } from './texts/en/source.js';
+import { texts } from './source-errors.js';
 
 /**
  * @param {HTMLElement} element

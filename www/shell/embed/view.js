@@ -5,9 +5,10 @@ import { isNumbered } from '../../core/model/scene-ids.js';
 import { StoryPlayer } from '../../views/story/player.js';
 import { isRecorded, loadRecording } from '../../views/story/recorded-scenes.js';
 import elementStyles from './styles/element.css?text';
-import { texts } from './texts/en/element.js';
-import { onMissingTranslation, useTranslation, withTexts } from '../../core/texts/catalogs.js';
-import { ENGLISH, loadLanguage } from '../../core/texts/languages.js';
+import { texts } from './element-errors.js';
+import { onMissingTranslation, withTexts } from '../../core/texts/catalogs.js';
+import { loadLanguage } from '../../core/texts/languages.js';
+import { stageTexts } from '../../core/texts/stage.js';
 import { Content } from './content.js';
 import { languageTag } from './host-language.js';
 import { loadRecordedLanguage } from './recorded-language.js';
@@ -24,7 +25,7 @@ import {
   showsLab,
   wantsStory,
 } from './requested-content.js';
-import { LOAD_ERROR, showContent, showPlaceholder } from './shadow-root.js';
+import { showContent, showPlaceholder } from './shadow-root.js';
 import { addIsolatedStyles } from './isolated-styles.js';
 
 /** @typedef {import('../../core/session/session.js').Session} Session */
@@ -357,7 +358,7 @@ export class ElementView {
     // A missing module is a `TypeError`, and a mismatched wasm a `LinkError`.
     if (isRefusal(error)) return message;
     await this.#restartIfOutdated({ text, scene, isLive, source: this.#shown.source });
-    return `${LOAD_ERROR} (${message})`;
+    return stageTexts(languageTag(this.#element)).notLoaded({ reason: message });
   }
 
   /** Ends what still loads. */
@@ -403,9 +404,15 @@ export class ElementView {
   async #openLab(opening, inline) {
     const { text, session } = opening;
     const content = this.#createContent('lab');
-    const [{ LabElement }, context] = await Promise.all([import('./lab-element.js'), this.#createContext(content)]);
+    const [{ LabElement }, context, language] = await Promise.all([
+      import('./lab-element.js').then(withTexts),
+      this.#createContext(content),
+      loadLanguage(languageTag(this.#element)),
+    ]);
+    content.page.lang = language.tag;
     const moment = text === undefined ? await this.#readMoment() : undefined;
-    const lab = await LabElement.open(context, { text: text ?? inline, name: this.#get('scenario'), moment, session });
+    const source = { text: text ?? inline, name: this.#get('scenario'), moment, session };
+    const lab = await LabElement.open(context, source, language);
     content.story = lab;
     content.run = lab.run;
     content.isAtMoment = text !== undefined || moment !== undefined;
@@ -435,7 +442,10 @@ export class ElementView {
     content.isAtMoment = text !== undefined || moment !== undefined;
     let isInteractive = false;
     if (!scenes) {
-      const [{ openLive }, context] = await Promise.all([import('./live.js'), this.#createContext(content)]);
+      const [{ openLive }, context] = await Promise.all([
+        import('./live.js').then(withTexts),
+        this.#createContext(content),
+      ]);
       const live = await openLive(context, { text: text ?? inline, name, moment }, language);
       content.liveScenes = live.scenes;
       content.run = live.run;

@@ -293,7 +293,7 @@ export class FrontPage {
     // The Lab and Break it show the same run, but invite nothing.
     if (root.dataset.view !== 'stage') return { showsClient: true };
     const { text, node } = this.#path?.callout ?? {};
-    const callout = this.#hasFirstCallout ? frontPageTexts(root.lang).callout(hasTouch()) : text;
+    const callout = this.#hasFirstCallout ? frontPageTexts(root.lang).callout({ isTouch: hasTouch() }) : text;
     return { paintMore: paintHints, showsClient: true, hasLabels: number <= 1, callout, calloutNode: node };
   }
 

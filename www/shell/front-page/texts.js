@@ -1,6 +1,12 @@
-// The words of the front page, by the tag of a language.
+// The words of the front page.
 
-import { translated } from '../../core/texts/languages.js';
-import { texts } from './texts/en.js';
+import { defineMessages } from '#messages';
 
-export const frontPageTexts = translated(texts, (tag) => import(`./texts/${tag}.js`));
+export const frontPageTexts = defineMessages('front-page', {
+  /** The first hint, in a small bubble. */
+  callout: '{isTouch, select, true {Tap} other {Click}} the leader to crash it',
+  line: 'Raft: how five servers agree on one log, even when some fail.',
+  picture: 'Five servers hold the same log. Their leader, n3, sends heartbeats to the others.',
+  resume: 'Resume your last run',
+  title: 'Your run',
+});

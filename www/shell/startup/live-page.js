@@ -9,6 +9,7 @@ import { parseOptions } from '../../core/session/url-options.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { SharedRuns } from './shared-runs.js';
 import { storageOfEntry } from './tab-storage.js';
+import { withTexts } from '../../core/texts/catalogs.js';
 import { replaceOptions } from '../../core/widgets/address.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
@@ -77,13 +78,13 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
       // For tests, and for experiments in the browser's console.
       Object.assign(window, { raftPlayground: { session, player, wasm: engine, engine, stage } });
     });
-  const menus = import('../../core/session/menus.js').catch(() => showLoadError('menus'));
+  const menus = import('../../core/session/menus.js').then(withTexts).catch(() => showLoadError('menus'));
   showFailures(app);
   addThemeCommands(app);
 
   const views = new Views(app, stage, frontPage, () => sharedRuns.hasUnreadLink);
   const { place } = views;
-  const dialogs = new Dialogs(app, place, stage.language);
+  const dialogs = new Dialogs(app, place);
   /** @type {SharedRuns} */
   const sharedRuns = new SharedRuns(app, place);
   const openAddress = async () => {
@@ -121,7 +122,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
  * @param {import('./place.js').Place} place
  */
 async function loadAutosave(app, place) {
-  const { Autosave, AutosaveStore } = await import('../../core/session/autosave.js');
+  const { Autosave, AutosaveStore } = await import('../../core/session/autosave.js').then(withTexts);
   const tabStore = new AutosaveStore(() => storageOfEntry(place.id));
   return new Autosave(app, new AutosaveStore(), tabStore, () => place.id);
 }
@@ -131,7 +132,7 @@ function showFailures(app) {
   const host = find('failures');
   app.subscribe(() => {
     if (!app.session.failure && host.childElementCount === 0) return;
-    app.load(async () => (await import('../../core/dialogs/failure.js')).renderFailure(host, app));
+    app.load(async () => (await import('../../core/dialogs/failure.js').then(withTexts)).renderFailure(host, app));
   });
 }
 
@@ -158,9 +159,8 @@ class Dialogs {
   /**
    * @param {App} app
    * @param {import('./place.js').Place} place
-   * @param {import('../../core/texts/languages.js').Language} language of the stage
    */
-  constructor(app, place, language) {
+  constructor(app, place) {
     const host = this.#host;
     /**
      * @template {keyof DialogRequests} Name
@@ -179,19 +179,26 @@ class Dialogs {
       if (!autosave) return;
       const { sessions } = autosave;
       if (sessions.length === 1) app.finish(app.defaultPlace, await autosave.open(sessions[0]));
-      else (await import('./dialogs/sessions.js')).openSessions(host, app, autosave);
+      else (await import('./dialogs/sessions.js').then(withTexts)).openSessions(host, app, autosave);
     });
-    add('seek', async () => (await import('./dialogs/seek.js')).openSeek(host, app));
-    add('branches', async () => (await import('../../core/dialogs/branches.js')).openBranches(host, app));
-    add('share', async (request) => (await import('./dialogs/share.js')).openShare(host, app, request?.text));
-    add('open-file', async () => (await import('./dialogs/share.js')).openShare(host, app, '', true));
+    add('seek', async () => (await import('./dialogs/seek.js').then(withTexts)).openSeek(host, app));
+    add('branches', async () =>
+      (await import('../../core/dialogs/branches.js').then(withTexts)).openBranches(host, app),
+    );
+    add('share', async (request) =>
+      (await import('./dialogs/share.js').then(withTexts)).openShare(host, app, request?.text),
+    );
+    add('open-file', async () => (await import('./dialogs/share.js').then(withTexts)).openShare(host, app, '', true));
     add('check', async (request) => {
       const { isTestRun, keepRun } = await import('../../addons/tester/dropped-run.js');
       if (request?.file && (await isTestRun(request.file))) return location.assign(await keepRun(request.file));
       (await import('../../addons/history/check-dialog.js')).openCheck(host, request);
-      place.addDialog('check', host.querySelector('.check-dialog'));
+      const dialog = host.querySelector('.check-dialog');
+      // The history checker has no translations.
+      dialog?.setAttribute('lang', 'en');
+      place.addDialog('check', dialog);
     });
-    add('help', async () => (await import('./dialogs/help.js')).openHelp(host, app, language));
+    add('help', async () => (await import('./dialogs/help.js').then(withTexts)).openHelp(host, app));
   }
 
   /** Loads dialogs that take keys: a slow load would take the user's next keys for shortcuts. */
@@ -199,6 +206,9 @@ class Dialogs {
     loadLateStyles();
     const dialogs = [() => import('./dialogs/seek.js'), () => import('../../teaching/lecture/questions.js')];
     // Opening a dialog imports it again, and reports the error.
-    for (const load of dialogs) load().catch(() => {});
+    for (const load of dialogs)
+      load()
+        .then(withTexts)
+        .catch(() => {});
   }
 }

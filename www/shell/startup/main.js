@@ -7,6 +7,7 @@ import { loadFrontLater } from '../../site/pages/front.js';
 import { createStage, playRecording } from './stage-page.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { loadLanguage } from '../../core/texts/languages.js';
+import { pageTexts } from '../../core/texts/page.js';
 import { resumesRun } from '../../core/widgets/address.js';
 import { isFullScreen, recedeWhenIdle } from '../../core/widgets/projector.js';
 import { showStartError } from '../../core/widgets/show-start-error.js';
@@ -26,7 +27,8 @@ const earlyKeys = new AbortController();
  * @returns {never}
  */
 function failToLoad(error) {
-  throw new Error(`The cluster could not be loaded: ${errorMessage(error)}. Reload the page.`, { cause: error });
+  const { notLoaded } = pageTexts(document.documentElement.lang);
+  throw new Error(notLoaded.cluster({ reason: errorMessage(error) }), { cause: error });
 }
 
 /**
@@ -39,7 +41,10 @@ function loadOffersLater(stage) {
     if (stage.scenes.number <= 1) return;
     unsubscribe();
     // Without them, the header still leads to the stories and the lessons.
-    import('./offers.js').then(({ Offers }) => new Offers(stage, find('stage-page'))).catch(() => {});
+    import('./offers.js')
+      .then(withTexts)
+      .then(({ Offers }) => new Offers(stage, find('stage-page')))
+      .catch(() => {});
   });
 }
 
@@ -63,7 +68,8 @@ async function openPage() {
   const language = await loadLanguage(document.documentElement.lang).catch(failToLoad);
   const stage = createStage(find('stage-page'), language, ({ isChange }) => {
     // A menu can load alongside the simulation. A change needs none, and would only wait longer for its bytes.
-    if (!isChange) Promise.all([import('../../core/session/thing-menu.js'), loadLateStyles()]).catch(() => {});
+    if (!isChange)
+      Promise.all([import('../../core/session/thing-menu.js').then(withTexts), loadLateStyles()]).catch(() => {});
     return live;
   });
   if (!dataset.frontPage) loadOffersLater(stage);

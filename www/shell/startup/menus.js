@@ -1,8 +1,7 @@
 // The two menus of every view: "More" in the bar, and Share in the header.
 
-import { LANGUAGES } from '../../pkg/languages.js';
+import { withTexts } from '../../core/texts/catalogs.js';
 import { pageTexts } from '../../core/texts/page.js';
-import { withOptions } from '../../core/widgets/address.js';
 import { keyLabel } from '../../core/widgets/keys.js';
 import { isDark, isLargeText } from '../../core/widgets/theme.js';
 
@@ -25,20 +24,10 @@ const command = (app, label, name, startsGroup) => ({
   run: () => app.run(name),
 });
 
-/**
- * The same place in another language.
- *
- * @param {string} tag
- * @returns {Command}
- */
-const inLanguage = (tag) => ({
-  label: new Intl.DisplayNames(tag, { type: 'language' }).of(tag) ?? tag,
-  run() {
-    // A reload keeps the run.
-    history.replaceState(history.state, '', withOptions(location.href, { lang: tag }));
-    location.reload();
-  },
-});
+async function chooseLanguage() {
+  const { openLanguages } = await import('./dialogs/language.js').then(withTexts);
+  openLanguages(/** @type {HTMLElement} */ (document.querySelector('.dialogs')), root.lang);
+}
 
 /**
  * @param {App} app
@@ -46,7 +35,7 @@ const inLanguage = (tag) => ({
  */
 export function moreMenu(app) {
   const { view, lecture, frontPage } = root.dataset;
-  const words = pageTexts(view === 'stage' ? root.lang : 'en');
+  const words = pageTexts(root.lang);
   const chooseKey = command(app, words.chooseKey, 'choose-key');
   const recover = command(app, words.recover, 'recover-all');
   const switchView = command(app, view === 'lab' ? words.onStage : words.inLab, 'switch-view');
@@ -54,7 +43,7 @@ export function moreMenu(app) {
   const ofPage = [
     command(app, isLargeText() ? words.ordinaryText : words.largeText, 'large-text', true),
     command(app, isDark() ? words.light : words.dark, 'dark'),
-    ...LANGUAGES.filter((tag) => tag !== root.lang).map(inLanguage),
+    { label: words.language, run: () => app.load(chooseLanguage) },
     command(app, words.help, 'help'),
   ];
   // A newcomer needs no more. The rest is in the Lab and in every story, and its keys work here, too.

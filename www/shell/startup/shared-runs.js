@@ -1,5 +1,6 @@
 // Opens runs from links and dropped files.
 
+import { withTexts } from '../../core/texts/catalogs.js';
 import { currentEntry } from '../../core/widgets/address.js';
 import { listenToDrops } from '../../core/widgets/drop.js';
 
@@ -21,10 +22,10 @@ export class SharedRuns {
     addEventListener('hashchange', () => currentEntry() || app.load(() => place.follow(() => this.openLink())));
     listenToDrops((dropped) =>
       app.load(async () => {
-        const { findHistory, readDropped } = await import('../../core/dialogs/files.js');
+        const { findHistory, readDropped } = await import('../../core/dialogs/files.js').then(withTexts);
         const file = await findHistory(dropped);
         if (file) app.show('check', { file });
-        else await this.#open(await readDropped(app.session.wasm, dropped));
+        else await this.#open(await readDropped(app.session.wasm, dropped, app.language.tag));
       }),
     );
   }
@@ -37,7 +38,7 @@ export class SharedRuns {
   /** @returns {Promise<boolean>} whether the URL contains a run */
   async openLink() {
     if (!location.hash.startsWith('#v')) return false;
-    const { decodeLink } = await import('../../core/session/share-link.js');
+    const { decodeLink } = await import('../../core/session/share-link.js').then(withTexts);
     const result = await decodeLink(location.hash);
     if (!result) return false;
     if (result.error) this.#unreadAt = this.#app.session.runId;

@@ -20,7 +20,8 @@ export const LECTURE_OPTIONS = ['lecture', 'presenter', 'projector'];
  * @param {import('../../views/story/surroundings.js').Host['goLive']} goLive
  */
 export function createStage(root, language, goLive) {
-  const { why, whyHint, chooseKey } = pageTexts(language.tag);
+  const { story, why, whyHint, chooseKey } = pageTexts(language.tag);
+  root.setAttribute('aria-label', story);
   // Panels belong to the app, so a click that comes before the simulation has loaded waits for it.
   const show = (/** @type {import('../../core/session/panels.js').PlainPanelName} */ panel) =>
     stage.whenLive(({ app }) => app.show(panel), false, panel);
@@ -131,7 +132,7 @@ export async function openScene(stage, scene, event) {
     stage.playback.pauseNow();
     stage.playhead.showStep(Number(event));
   }
-  if (Number.isNaN(position)) stage.setError('This story has no such scene.');
-  else if (isPastEnd(stage.scenes.names, scene))
-    stage.setError('This story has no such scene, so its last scene is shown.');
+  const texts = pageTexts(stage.language.tag);
+  if (Number.isNaN(position)) stage.setError(texts.noScene);
+  else if (isPastEnd(stage.scenes.names, scene)) stage.setError(texts.noSceneAfterEnd);
 }

@@ -3,8 +3,8 @@
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { NEWER, isNewer } from '../../core/model/formats.js';
+import { localVocabulary } from '../../core/model/vocabulary.js';
 import { withTexts } from '../../core/texts/catalogs.js';
-import { ENGLISH } from '../../core/texts/languages.js';
 import { frontPageRun } from '../front-page/run.js';
 import { findHeader, showTitle } from './header.js';
 import { introduceScenarios } from './introduction.js';
@@ -136,7 +136,7 @@ export class Views {
     app.addPanel('ask-audience', () => app.load(() => this.#askAudience()));
     app.addPanel('black-screen', () => toggleBlackScreen());
     app.addPanel('full-screen', () =>
-      toggleFullScreen().catch(() => app.setFeedback(app.defaultPlace, 'Full screen is not available here.')),
+      toggleFullScreen().catch(() => app.setFeedback(app.defaultPlace, this.#texts.noFullScreen)),
     );
     app.addPanel('qr-code', () => app.load(() => this.#showQrCode()));
   }
@@ -155,7 +155,7 @@ export class Views {
     if (this.#hasRunLink) await this.#pauseSharedRun();
     if (isNewerLink) this.#refuse(NEWER.link);
     else if (SETTINGS.some(isNewerPreference)) this.#refuse(NEWER.preference);
-    else if (view && !VIEWS.includes(view)) this.#refuse(`Unknown view “${view}”. Choose one of ${VIEWS.join(', ')}.`);
+    else if (view && !VIEWS.includes(view)) this.#refuse(this.#texts.unknownView({ view, views: VIEWS.join(', ') }));
   }
 
   /** Whoever gets a link to a moment can step through it and act, as if they had paused there themselves. */
@@ -193,7 +193,7 @@ export class Views {
   async #goToScene(scene) {
     this.#showStage(true);
     if (this.#scenes.total || !(Number(scene) >= 1)) return openScene(this.#stage, scene, this.#query.get('event'));
-    const { goToUntoldScene } = await import('../../core/session/compat.js');
+    const { goToUntoldScene } = await import('../../core/session/compat.js').then(withTexts);
     await this.#stage.whenReady();
     goToUntoldScene(this.#app.session, Number(scene));
     await this.#stage.whenReady();
@@ -205,6 +205,10 @@ export class Views {
     await this.#app.load(() => this.#openStory(name));
     // After an error the stage shows it, with the cluster that the page has started.
     await (this.#story ? this.#stage.continueWith(this.#scenes) : this.#stage.open(this.#scenes));
+  }
+
+  get #texts() {
+    return pageTexts(this.#stage.language.tag);
   }
 
   get scenes() {
@@ -252,8 +256,7 @@ export class Views {
   async #typeLogs() {
     const [{ openLogs }] = await Promise.all([import('./dialogs/logs.js').then(withTexts), loadLateStyles()]);
     const stage = this.#stage;
-    const language = this.#current === 'stage' ? stage.language : ENGLISH;
-    openLogs(find('dialogs'), this.#app, language, async () => {
+    openLogs(find('dialogs'), this.#app, async () => {
       await stage.whenReady();
       // The Lab's other pictures don't show the logs.
       if (!stage.isVisible) return void this.#app.show('log');
@@ -266,7 +269,7 @@ export class Views {
 
   async #chooseKey() {
     const [{ openRequest }] = await Promise.all([import('./dialogs/request.js').then(withTexts), loadLateStyles()]);
-    openRequest(find('dialogs'), this.#app, this.#current === 'stage' ? this.#stage.language : ENGLISH);
+    openRequest(find('dialogs'), this.#app);
   }
 
   /**
@@ -283,7 +286,10 @@ export class Views {
     await this.#stage.whenReady();
     this.#stage.playback.play();
     // Share is offered at the end of the story, and must not wait for the network then.
-    Promise.allSettled([import('./dialogs/links.js'), import('../../core/widgets/menu.js')]);
+    Promise.allSettled([
+      import('./dialogs/links.js').then(withTexts),
+      import('../../core/widgets/menu.js').then(withTexts),
+    ]);
   }
 
   async #record() {
@@ -297,7 +303,10 @@ export class Views {
 
   /** @param {string} [text] of a story, which becomes a new part */
   async #editLecture(text) {
-    const [{ openLectureEditor }] = await Promise.all([import('../../teaching/lecture/editor.js'), loadLateStyles()]);
+    const [{ openLectureEditor }] = await Promise.all([
+      import('../../teaching/lecture/editor.js').then(withTexts),
+      loadLateStyles(),
+    ]);
     await openLectureEditor(find('dialogs'), this.#app, { story: text, openFile: this.#lecture && this.#lectureFile });
   }
 
@@ -342,7 +351,7 @@ export class Views {
     // A lecture takes this key itself.
     const question = this.#current === 'stage' && (await this.#stage.question());
     if (question) await askAudience(this.#stage, question);
-    else this.#app.setFeedback(this.#app.defaultPlace, pageTexts(this.#stage.language.tag).noQuestion);
+    else this.#app.setFeedback(this.#app.defaultPlace, this.#texts.noQuestion);
   }
 
   /** The name of the shipped story that is visible, if the user has changed nothing. */
@@ -354,7 +363,10 @@ export class Views {
   }
 
   async #embed() {
-    const [{ openEmbed, ownScenario }] = await Promise.all([import('../../core/dialogs/embed.js'), loadLateStyles()]);
+    const [{ openEmbed, ownScenario }] = await Promise.all([
+      import('../../core/dialogs/embed.js').then(withTexts),
+      loadLateStyles(),
+    ]);
     const { session } = this.#app;
     const { id, current, earlier } = this.#scenes;
     const recording = { epoch: session.vocabulary.epoch, scenes: current ? [...earlier, current] : [] };
@@ -364,7 +376,7 @@ export class Views {
     const endsScene = this.#pausedEvent === undefined && this.#stage.isVisible;
     const scenario = ownScenario(session, endsScene ? this.#scenes : undefined);
     const moment = { story, scene: id, ...scenario, hasQuestions, recording, hidden: this.#stage.hidden };
-    openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment);
+    openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment, this.#app.language.tag);
   }
 
   /** The scene on screen, if a link to a shipped story shows the same. */
@@ -383,7 +395,7 @@ export class Views {
   }
 
   async #showQrCode() {
-    const [{ showQrCode }] = await Promise.all([import('./dialogs/qr-code.js'), loadLateStyles()]);
+    const [{ showQrCode }] = await Promise.all([import('./dialogs/qr-code.js').then(withTexts), loadLateStyles()]);
     await showQrCode(find('dialogs'), this.#app.session, this.#shippedScene);
   }
 
@@ -392,13 +404,19 @@ export class Views {
    * @param {import('../../core/widgets/menu.js').Command[]} commands
    */
   async #openMenu(button, commands) {
-    const [{ openButtonMenu }] = await Promise.all([import('../../core/widgets/menu.js'), loadLateStyles()]);
+    const [{ openButtonMenu }] = await Promise.all([
+      import('../../core/widgets/menu.js').then(withTexts),
+      loadLateStyles(),
+    ]);
     await openButtonMenu(button, commands);
   }
 
   /** @param {import('../../core/session/panels.js').ThingMenuRequest} request */
   async #openThingMenu(request) {
-    const [{ openThingMenu }] = await Promise.all([import('../../core/session/thing-menu.js'), loadLateStyles()]);
+    const [{ openThingMenu }] = await Promise.all([
+      import('../../core/session/thing-menu.js').then(withTexts),
+      loadLateStyles(),
+    ]);
     await openThingMenu(this.#app, find('menus'), request, this.#stage.language);
   }
 
@@ -408,7 +426,7 @@ export class Views {
    * @param {HTMLElement} button
    */
   async #openShareMenu(button) {
-    const { linkTo } = await import('./dialogs/links.js');
+    const { linkTo } = await import('./dialogs/links.js').then(withTexts);
     const link = await linkTo(this.#app, this.#shippedScene).catch(() => undefined);
     const status = /** @type {Element} */ (findHeader().querySelector('[aria-live]'));
     await this.#openMenu(button, shareMenu(this.#app, link, status));
@@ -424,14 +442,15 @@ export class Views {
   }
 
   get #title() {
-    const { translate } = this.#stage.language;
+    const { tag, translate } = this.#stage.language;
     const { scenes } = this.#stage;
     if (this.#frontPage?.isOpen) return this.#frontPage.title;
     if (this.#lecture?.lecture) return translate(this.#lecture.lecture.title);
     const { scenario, vocabulary } = this.#app.session;
+    const protocolTitle = () => localVocabulary(vocabulary, tag).title;
     // A title can give away the answer to a question.
-    if (this.#stage.isVisible && this.#stage.hidesVerdicts) return vocabulary.title;
-    return translate(scenes && 'title' in scenes ? scenes.title : scenario.title) || vocabulary.title;
+    if (this.#stage.isVisible && this.#stage.hidesVerdicts) return protocolTitle();
+    return translate(scenes && 'title' in scenes ? scenes.title : scenario.title) || protocolTitle();
   }
 
   /**
@@ -467,10 +486,17 @@ export class Views {
       return { setVisible: (/** @type {boolean} */ isVisible) => isVisible && this.#showStage(true) };
     const page = { stage: this.#stage, showStage: this.#showStage.bind(this), menu: () => moreMenu(this.#app) };
     if (view === 'break') {
-      const [{ openBreak }] = await Promise.all([import('../../views/break-it/break.js'), loadLateStyles()]);
+      const [{ openBreak }] = await Promise.all([
+        import('../../views/break-it/break.js').then(withTexts),
+        loadLateStyles(),
+      ]);
       return openBreak(this.#app, page);
     }
-    const [{ openLab }] = await Promise.all([import('../../views/lab/lab.js'), loadLabStyles(), loadLateStyles()]);
+    const [{ openLab }] = await Promise.all([
+      import('../../views/lab/lab.js').then(withTexts),
+      loadLabStyles(),
+      loadLateStyles(),
+    ]);
     return openLab(this.#app, page, { isFromOtherView: before !== 'lab' });
   }
 

@@ -283,7 +283,9 @@ export function drawEntryText(entry, width, height, pen) {
   // If the servers of a configuration fit at the smallest font size, they are preferred to a larger "config".
   const spaced = lines?.join(' ') ?? '';
   const names = [spaced, spaced.replace(' → ', '→')].find((text) => textWidth(text, pen.minFontSize ?? 0) <= room);
-  const shown = { ...entry, labels: names ? [names] : (entry.labels ?? [entry.text]).map(localize) };
+  const { noOp, noOpShort } = textsOf(pen).entry;
+  const labels = entry.labels ?? (entry.text === NO_OP ? [noOp, noOpShort] : [entry.text]);
+  const shown = { ...entry, labels: names ? [names] : labels.map(localize) };
   return wrapped ?? drawText(shown, details, room, height, pen);
 }
 

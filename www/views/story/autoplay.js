@@ -9,6 +9,18 @@ import { prefersStillness } from '../../core/widgets/motion.js';
 const READING_MS_PER_LETTER = 42;
 /** Even the shortest one stays this long, because the user's eyes are on the picture when it appears. */
 const MIN_READING_MS = 2000;
+/** A Chinese character says about as much as this many letters. */
+const LETTERS_PER_HAN = 3;
+
+/**
+ * How long it takes to read a caption, in milliseconds.
+ *
+ * @param {string} sentence
+ */
+export function readingTime(sentence) {
+  const letters = sentence.replace(/\p{sc=Han}/gu, 'x'.repeat(LETTERS_PER_HAN)).length;
+  return Math.max(MIN_READING_MS, READING_MS_PER_LETTER * letters);
+}
 
 export class Autoplay {
   #playState;
@@ -44,7 +56,7 @@ export class Autoplay {
    * @param {number} speed
    */
   startReading(sentence, speed) {
-    this.#readUntil = performance.now() + Math.max(MIN_READING_MS, READING_MS_PER_LETTER * sentence.length) / speed;
+    this.#readUntil = performance.now() + readingTime(sentence) / speed;
   }
 
   /**

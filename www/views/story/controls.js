@@ -69,7 +69,11 @@ export function layOutAnswer(root, answer, { texts, translate }) {
 }
 
 /** @param {StageAnswer['lines'][number]} line */
-const countRows = (line) => (typeof line === 'string' ? Math.ceil(line.length / ANSWER_WIDTH) : 1);
+function countRows(line) {
+  if (typeof line !== 'string') return 1;
+  // A Chinese character is as wide as two letters.
+  return Math.ceil(line.replace(/\p{sc=Han}/gu, 'xx').length / ANSWER_WIDTH);
+}
 
 /**
  * Turns the first use of each glossary term in a caption into a button that shows its meaning.

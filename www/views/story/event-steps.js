@@ -68,7 +68,9 @@ export class EventSteps {
     // Two events in a row can read the same, as when a message and its duplicate arrive.
     /** @type {(text: string, lastText: string) => string} */
     const numberIfRepeated = (text, lastText) =>
-      text === lastText && step !== last.step ? `${text} (${this.#language.texts.event} ${step})` : text;
+      text === lastText && step !== last.step
+        ? this.#language.texts.numberedEvent({ caption: text, number: step })
+        : text;
     display.eventSentences = {
       main: numberIfRepeated(main, last.main),
       trigger: numberIfRepeated(trigger, last.trigger),

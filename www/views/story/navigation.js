@@ -126,7 +126,7 @@ export class Navigation {
 
   previousScene() {
     this.#playback.stopAfterScene();
-    return this.#source.move(() => this.#player.scenes.back(), { isFinished: true });
+    return this.#source.move(() => this.#player.scenes.back(this.#player.language.tag), { isFinished: true });
   }
 
   /**

@@ -1,6 +1,7 @@
 // A question between two scenes: what the user has chosen, and what is right.
 
 import { html, nothing } from 'lit-html';
+import { joinSentences } from '../../core/model/punctuation.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { pageNames } from '../../core/texts/names.js';
 
@@ -132,10 +133,10 @@ export class Quiz {
    *
    * @param {Language} language
    */
-  reason({ translate }) {
+  reason({ tag, translate }) {
     const at = this.question.choices.findIndex(({ id }) => id === this.#explained);
     const reasons = new Set([becauseOf(this.question, translate), reasonFor(this.question, at, translate)]);
-    return [...reasons].join(' ').trim();
+    return joinSentences([...reasons].filter(Boolean), tag);
   }
 
   /**
@@ -144,7 +145,7 @@ export class Quiz {
    * @param {Language} language
    */
   feedback(language) {
-    return `${language.texts.quiz[this.isRight ? 'right' : 'wrong']} ${this.reason(language)}`;
+    return joinSentences([language.texts.quiz[this.isRight ? 'right' : 'wrong'], this.reason(language)], language.tag);
   }
 }
 

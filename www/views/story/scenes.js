@@ -9,6 +9,7 @@
 
 import { startSlicing } from '../../core/session/long-run.js';
 import { Session } from '../../core/session/session.js';
+import { stageTexts } from '../../core/texts/stage.js';
 import { hasMoreConsequences } from './consequences.js';
 import { SceneBranches } from './scene-branches.js';
 import { actionScene, endOf, futureScene, pastScene, scriptedScene } from './scene-facts.js';
@@ -180,11 +181,12 @@ export class Scenes extends SceneList {
   /**
    * Goes back by exactly one scene.
    *
+   * @param {string} [tag] of the language for an error
    * @returns {Promise<ErrorText>}
    */
-  async back() {
+  async back(tag = 'en') {
     this.resetIfOutdated();
-    return this.number > 1 ? this.enter(this.number - 1) : 'This is the first scene.';
+    return this.number > 1 ? this.enter(this.number - 1) : stageTexts(tag).firstScene;
   }
 
   /**

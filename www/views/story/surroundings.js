@@ -1,6 +1,7 @@
 // What stands around the figure of a story: the caption or a question above it, and a message and the buttons below.
 
 import { html, nothing, render } from 'lit-html';
+import { joinSentences } from '../../core/model/punctuation.js';
 import { withCode } from '../../core/widgets/code.js';
 import { watchSize } from '../../core/widgets/resize.js';
 import { renderButtons, storyButtons } from './buttons.js';
@@ -158,7 +159,10 @@ export class Surroundings {
     const title = recordedTask ? taskTitle(language.texts.task.title, language.translate(recordedTask)) : task?.title;
     // Why time stands still belongs to the scene's own caption, and not to that of a single event.
     const showsSceneCaption = player.sentence === player.scene.sentence;
-    const caption = [player.sentence, showsSceneCaption && haltReason].filter(Boolean).join(' ');
+    const caption = joinSentences(
+      [player.sentence, (showsSceneCaption && haltReason) || ''].filter(Boolean),
+      language.tag,
+    );
     const toggleMeaning = (/** @type {string} */ word) => {
       this.#explainedWord = this.#explainedWord === word ? '' : word;
       this.#actions.update();

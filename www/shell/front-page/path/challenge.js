@@ -129,7 +129,7 @@ export class Challenge {
     this.#render(
       html`${headline ? html`<p class="challenge-headline">${headline}</p>` : nothing}
         <p class="write-count">
-          ${words.acknowledged(acknowledged)} · <b ?data-lost=${lost > 0}>${words.lost(lost)}</b>
+          ${words.acknowledged({ count: acknowledged })} · <b ?data-lost=${lost > 0}>${words.lost({ count: lost })}</b>
         </p>`,
     );
   }

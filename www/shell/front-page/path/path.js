@@ -101,7 +101,8 @@ export class Path {
 
     const isTouch = matchMedia('(pointer: coarse)').matches;
     const { kind, node = '' } = hint;
-    const text = this.#words.hints[kind]({ isTouch, node });
+    const message = this.#words.hints[kind];
+    const text = typeof message === 'string' ? message : message({ isTouch, node });
     if (!node) return this.#bubble.pointAt(kind, text);
 
     const { app } = this.#live;

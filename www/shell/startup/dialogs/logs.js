@@ -6,11 +6,10 @@ import { withOpeningScene, writeCurrentLogs } from '../../../core/session/typed-
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 import { logsGrid } from './logs-grid.js';
-import { dialogTexts } from './texts.js';
+import { inputTexts } from './texts/input.js';
 
 /** @import { App } from '../../../core/session/app.js' */
 /** @import { Wasm } from '../../../core/session/wasm.js' */
-/** @import { Language } from '../../../core/texts/languages.js' */
 /** @typedef {ReturnType<Wasm['read_logs']>} TypedLogs */
 /** @typedef {TypedLogs['problems'][number]} Problem */
 
@@ -30,7 +29,6 @@ let lastAsked;
 
 class LogsDialog {
   #app;
-  #language;
   #words;
   #onStart;
   #body;
@@ -46,13 +44,11 @@ class LogsDialog {
   /**
    * @param {HTMLElement} host
    * @param {App} app
-   * @param {Language} language
    * @param {() => unknown} onStart
    */
-  constructor(host, app, language, onStart) {
+  constructor(host, app, onStart) {
     this.#app = app;
-    this.#language = language;
-    this.#words = dialogTexts(language.tag).logs;
+    this.#words = inputTexts(app.language.tag).logs;
     this.#onStart = onStart;
     this.#initial = lastAsked?.runId === app.session.runId ? { text: lastAsked.text } : writeCurrentLogs(app.session);
     this.#text = this.#initial.text;
@@ -172,7 +168,8 @@ class LogsDialog {
         ${this.#editor()}
         <p id="logs-hint" class="note">${withCode(words.hint)}</p>
         <p id="logs-remark" role="status">
-          ${remark && isUntouched ? words.remarks[remark] : nothing} ${this.#language.translate(this.#inferredTerms)}
+          ${remark && isUntouched ? words.remarks[remark] : nothing}
+          ${this.#app.language.translate(this.#inferredTerms)}
         </p>
         <p class="error" role="alert">${withCode(this.#refusal)}</p>
         <div class="row">
@@ -251,10 +248,8 @@ class LogsDialog {
     }
     return [...byText].map(([text, { severity, lines }]) => {
       const listed = [...lines].slice(0, MAX_LISTED_LINES).join(', ') + (lines.size > MAX_LISTED_LINES ? ', …' : '');
-      const { one, several } = this.#words.severities[severity];
-      return html`<p class="has-${severity}">
-        <b>${lines.size > 1 ? several : one} ${listed}:</b> <span lang="en">${withCode(text)}</span>
-      </p>`;
+      const heading = this.#words.severities[severity]({ lines: listed, count: lines.size });
+      return html`<p class="has-${severity}"><b>${heading}</b> <span lang="en">${withCode(text)}</span></p>`;
     });
   }
 }
@@ -262,7 +257,6 @@ class LogsDialog {
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @param {Language} language
  * @param {() => unknown} onStart called once the new run has opened
  */
-export const openLogs = (host, app, language, onStart) => new LogsDialog(host, app, language, onStart).open();
+export const openLogs = (host, app, onStart) => new LogsDialog(host, app, onStart).open();

@@ -7,12 +7,10 @@ import { pageTexts } from '../../../core/texts/page.js';
 import { openDialog } from '../../../core/widgets/dialog.js';
 import { runPage, sceneLink } from './links.js';
 import { isLocal, qrImage } from '../../../core/widgets/qr-image.js';
+import { shareTexts } from './texts/share.js';
 
 /** A QR code with more characters has squares that a phone cannot tell apart from the last row. */
 export const MAX_LENGTH = 1200;
-const ONLY_HERE =
-  'Phones cannot open this URL because it works only on this computer. Host the app on a web server first.';
-const TOO_LONG = 'This run is too long for a QR code. Copy its link with Share.';
 /** Lines that change nothing in a run: first those that a reader never sees, then also the scenes. */
 const SPARE_LINES = [
   ['expect', 'note'],
@@ -53,12 +51,14 @@ export async function showQrCode(host, session, shipped) {
  * @param {string} url
  */
 function openQrCode(host, url) {
-  const texts = pageTexts('en');
+  const { lang } = document.documentElement;
+  const texts = pageTexts(lang);
+  const { onlyHere, tooLong } = shareTexts(lang).qrCode;
   const body = openDialog(host, texts.qrHint, 'qr-code');
   if (url.length > MAX_LENGTH) {
-    render(html`<p>${TOO_LONG}</p>`, body);
+    render(html`<p>${tooLong}</p>`, body);
     return;
   }
-  const hint = isLocal(url) ? html`<p role="note">${ONLY_HERE}</p>` : '';
+  const hint = isLocal(url) ? html`<p role="note">${onlyHere}</p>` : '';
   render(html`${hint}<img src=${qrImage(url)} alt=${texts.qrCode} /><a href=${url}>${url}</a>`, body);
 }

@@ -5,10 +5,9 @@ import { MAX_WORD_BYTES, problemOf } from '../../../core/model/key-value-rules.j
 import { findLeader, overwrites } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
-import { dialogTexts } from './texts.js';
+import { inputTexts } from './texts/input.js';
 
 /** @import { App } from '../../../core/session/app.js' */
-/** @import { Language } from '../../../core/texts/languages.js' */
 /** @typedef {'put' | 'get' | 'delete'} Operation */
 
 /** @type {Operation[]} */
@@ -16,7 +15,6 @@ const OPERATIONS = ['put', 'get', 'delete'];
 
 class RequestDialog {
   #app;
-  #language;
   #words;
   #body;
   /** A write that would succeed, sent to the leader. Time rests while the dialog is open, so it stays true. */
@@ -32,13 +30,11 @@ class RequestDialog {
   /**
    * @param {HTMLElement} host
    * @param {App} app
-   * @param {Language} language
    */
-  constructor(host, app, language) {
+  constructor(host, app) {
     const { view } = app.session;
     this.#app = app;
-    this.#language = language;
-    this.#words = dialogTexts(language.tag).request;
+    this.#words = inputTexts(app.language.tag).request;
     this.#suggestion = app.suggestedWrite({ to: findLeader(view)?.id });
     this.#key = this.#suggestion.key;
     this.#value = this.#suggestion.value ?? '';
@@ -48,7 +44,6 @@ class RequestDialog {
   }
 
   open() {
-    this.#body.closest('dialog')?.setAttribute('lang', this.#language.tag);
     this.#render();
     const field = /** @type {HTMLInputElement} */ (this.#body.querySelector('[name="key"]'));
     field.focus();
@@ -73,7 +68,7 @@ class RequestDialog {
   get #warning() {
     const key = this.#key.trim();
     const isTaken = this.#store.has(key) && !overwrites(this.#app.session.settings);
-    return this.#operation === 'put' && isTaken ? this.#words.taken(key, this.#suggestion.key) : '';
+    return this.#operation === 'put' && isTaken ? this.#words.taken({ key, free: this.#suggestion.key }) : '';
   }
 
   /** @param {SubmitEvent} event */
@@ -98,7 +93,7 @@ class RequestDialog {
     if (app.submit({ ...this.#suggestion, operation, key, value })) return '';
     const refusal = app.feedback('clients');
     app.clearFeedback('clients');
-    return this.#language.translate(refusal, app.session.refusalOf(refusal));
+    return app.language.translate(refusal, app.session.refusalOf(refusal));
   }
 
   /**
@@ -109,7 +104,7 @@ class RequestDialog {
   #checkWord(word, isNoWord) {
     const problem = problemOf(word);
     if (problem === 'empty' || problem === 'spaces') return isNoWord;
-    return problem === 'long' ? this.#words.tooLong(MAX_WORD_BYTES) : '';
+    return problem === 'long' ? this.#words.tooLong({ bytes: MAX_WORD_BYTES }) : '';
   }
 
   /**
@@ -160,6 +155,5 @@ class RequestDialog {
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @param {Language} language
  */
-export const openRequest = (host, app, language) => new RequestDialog(host, app, language).open();
+export const openRequest = (host, app) => new RequestDialog(host, app).open();

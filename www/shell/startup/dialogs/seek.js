@@ -5,6 +5,7 @@ import { errorMessage } from '../../../core/model/errors.js';
 import { readMoment } from '../../../core/model/moment.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+import { seekTexts } from './texts/seek.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
@@ -13,13 +14,14 @@ import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
  * @param {App} app
  */
 export function openSeek(host, app) {
-  const body = openDialog(host, 'Go to', 'seek');
+  const texts = seekTexts(app.language.tag);
+  const body = openDialog(host, texts.title, 'seek');
   const { now, timeline, steps } = app.session.view;
   const seconds = (/** @type {number} */ micros) => `${(micros / 1e6).toFixed(3)} s`;
   const submit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const text = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('moment') ?? '');
-    if (!/\d/.test(text)) return draw('Enter a time, such as 1.25 s or 850 ms, or an event, such as #312.');
+    if (!/\d/.test(text)) return draw(texts.noMoment);
     let moment;
     try {
       moment = readMoment(text, app.session.wasm);
@@ -37,7 +39,7 @@ export function openSeek(host, app) {
     render(
       html`<form @submit=${submit}>
         <label
-          >Time or event
+          >${texts.label}
           <input
             name="moment"
             autocomplete="off"
@@ -45,10 +47,10 @@ export function openSeek(host, app) {
             aria-describedby="seek-error"
             autofocus
         /></label>
-        <button type="submit" class="primary">Go</button>
+        <button type="submit" class="primary">${texts.go}</button>
         <p id="seek-error" class="error" role="alert">${withCode(error)}</p>
-        <p class="muted">You are at ${seconds(now)}, event #${steps}.</p>
-        <p class="muted">The run so far ends at ${seconds(timeline.end)}, event #${timeline.end_steps}.</p>
+        <p class="muted">${texts.now({ time: seconds(now), event: steps })}</p>
+        <p class="muted">${texts.end({ time: seconds(timeline.end), event: timeline.end_steps })}</p>
       </form>`,
       body,
     );

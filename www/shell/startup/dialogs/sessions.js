@@ -1,7 +1,10 @@
 // The dialog "Saved runs": what the browser has kept of the runs that the user changed.
 
 import { html, nothing, render } from 'lit-html';
+import { localBranchName } from '../../../core/dialogs/branch-tree.js';
+import { joinItems } from '../../../core/model/punctuation.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+import { shareTexts } from './texts/share.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/session/autosave-store.js').SavedSession} SavedSession */
@@ -29,8 +32,13 @@ function describeRun(text, app) {
  */
 function describeSession({ branches, current }, app) {
   const { title, lastStep } = describeRun(branches[current].text, app);
-  const names = branches.map(({ name }) => name).join(', ');
-  const parts = [title, branches.length > 1 && `${branches.length} versions: ${names}`, lastStep];
+  const { tag, translate } = app.language;
+  const names = joinItems(
+    branches.map(({ name }) => localBranchName(name, tag)),
+    tag,
+  );
+  const versions = shareTexts(tag).sessions.branches({ count: branches.length, names });
+  const parts = [title && translate(title), branches.length > 1 && versions, lastStep];
   return parts.filter(Boolean).join(' · ');
 }
 
@@ -40,17 +48,18 @@ function describeSession({ branches, current }, app) {
  * @param {import('../../../core/session/autosave.js').Autosave} autosave
  */
 export function openSessions(host, app, autosave) {
-  const body = openDialog(host, 'Saved runs', 'sessions');
+  const texts = shareTexts(app.language.tag).sessions;
+  const body = openDialog(host, texts.title, 'sessions');
   const buttons = autosave.sessions.map(
     (session, at) =>
       html`<button type="button" @click=${() => resume(session)}>
-        <strong>${at === 0 ? 'Resume your last run' : 'Resume an earlier run'}</strong>
+        <strong>${at === 0 ? texts.last : texts.earlier}</strong>
         <span class="muted">${describeSession(session, app)}</span>
       </button>`,
   );
   const draw = (error = '') =>
     render(
-      html`${buttons.length > 0 ? buttons : html`<p>This browser has no saved run. It keeps each run that you change.</p>`}
+      html`${buttons.length > 0 ? buttons : html`<p>${texts.none}</p>`}
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}`,
       body,
     );

@@ -3,13 +3,15 @@
 import { html, nothing, render } from 'lit-html';
 import { encodeLink, readPastedText } from '../../../core/session/share-link.js';
 import { errorMessage } from '../../../core/model/errors.js';
-import { formatCount, formatMoment } from '../../../core/model/format.js';
+import { formatMoment } from '../../../core/model/format.js';
+import { joinSentences } from '../../../core/model/punctuation.js';
 import { copyText } from '../../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 import { saveFile } from '../../../core/widgets/save-file.js';
 import { fileName, findHistory, readScenarioFile } from '../../../core/dialogs/files.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { runPage } from './links.js';
+import { shareTexts } from './texts/share.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/session/share-link.js').TextOrError} TextOrError */
@@ -31,13 +33,14 @@ let draft = '';
 export function openShare(host, app, refusedText = '', wantsToOpen = false) {
   // What the user has typed is more important: they still have the file or the link.
   if (draft.trim() === '') draft = refusedText;
-  const body = openDialog(host, 'Share and open', 'share', () => app.feedback('open') && app.setFeedback('open'));
+  const texts = shareTexts(app.language.tag);
+  const body = openDialog(host, texts.title, 'share', () => app.feedback('open') && app.setFeedback('open'));
   const shared = app.session.failure ? undefined : new SharedMoment(app);
   // A long text takes a browser as long as the whole dialog. So it comes a little later.
   let showsDraft = draft.length < LONG_DRAFT;
   const draw = () =>
     render(
-      html`${shared ? shared.template(body, draw) : html`<p>The simulation has stopped: there is nothing to share.</p>`}
+      html`${shared ? shared.template(body, draw) : html`<p>${texts.stopped}</p>`}
       ${openForm(app, body, draw, showsDraft)}`,
       body,
     );
@@ -87,6 +90,7 @@ class SharedMoment {
    * @param {() => void} draw
    */
   template(body, draw) {
+    const texts = shareTexts(this.#app.language.tag);
     const { part, result } = this.#done;
     const finish = (/** @type {'link' | 'text'} */ donePart, /** @type {string} */ doneResult) => {
       this.#done = { part: donePart, result: doneResult };
@@ -98,22 +102,24 @@ class SharedMoment {
     const copyScript = async () => finish('text', await copyText(this.#script, body.querySelector('[name="script"]')));
     const save = () => {
       saveFile(this.#fileName, this.#script);
-      finish('text', `Saved as ${this.#fileName}.`);
+      finish('text', texts.file.saved({ file: this.#fileName }));
     };
     const selectAll = (/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select();
     return html`<section aria-labelledby="share-link-title">
-        <h3 id="share-link-title">Link to this moment (${this.#time})</h3>
+        <h3 id="share-link-title">${texts.link.title({ time: this.#time })}</h3>
         <div class="row">
           <input
             class="link-field"
             name="link"
             readonly
-            aria-label="Link"
+            aria-label=${texts.link.field}
             aria-describedby="share-link-note"
             .value=${this.#link}
             @focus=${selectAll}
           />
-          <button type="button" class="primary copy-link" aria-label="Copy link" @click=${copyLink}>Copy</button>
+          <button type="button" class="primary copy-link" aria-label=${texts.link.copy} @click=${copyLink}>
+            ${texts.copy}
+          </button>
         </div>
         <p class="note">
           <span id="share-link-note">${this.#linkNote()}</span>
@@ -121,7 +127,7 @@ class SharedMoment {
         </p>
       </section>
       <section aria-labelledby="share-text-title">
-        <h3 id="share-text-title">Story file</h3>
+        <h3 id="share-text-title">${texts.file.title}</h3>
         <textarea
           class="scenario-text"
           name="script"
@@ -129,12 +135,12 @@ class SharedMoment {
           readonly
           wrap="off"
           spellcheck="false"
-          aria-label="The story’s text"
+          aria-label=${texts.file.field}
           .value=${this.#script}
         ></textarea>
         <div class="row">
-          <button type="button" aria-label="Copy text" @click=${copyScript}>Copy</button>
-          <button type="button" title=${this.#fileName} @click=${save}>Save as file</button>
+          <button type="button" aria-label=${texts.file.copy} @click=${copyScript}>${texts.copy}</button>
+          <button type="button" title=${this.#fileName} @click=${save}>${texts.file.save}</button>
           ${
             this.#app.canShow('embed')
               ? html`<button
@@ -144,7 +150,7 @@ class SharedMoment {
                     this.#app.show('embed');
                   }}
                 >
-                  Embed…
+                  ${texts.file.embed}
                 </button>`
               : nothing
           }
@@ -155,11 +161,11 @@ class SharedMoment {
 
   #linkNote() {
     if (this.#linkError) return html`<span class="error">${this.#linkError}</span>`;
-    if (this.#link === '') return 'Making the link…';
-    const length = `${formatCount(this.#link.length, 'character')}.`;
-    return this.#link.length > MAX_SAFE_LENGTH
-      ? `${length} Some apps truncate links this long. Save a file instead.`
-      : length;
+    const { tag } = this.#app.language;
+    const texts = shareTexts(tag).link;
+    if (this.#link === '') return texts.waiting;
+    const length = texts.length({ count: this.#link.length });
+    return this.#link.length > MAX_SAFE_LENGTH ? joinSentences([length, texts.tooLong], tag) : length;
   }
 }
 
@@ -170,24 +176,26 @@ class SharedMoment {
  * @param {boolean} showsDraft
  */
 function openForm(app, body, draw, showsDraft) {
+  const { tag } = app.language;
+  const texts = shareTexts(tag).open;
   const fail = (/** @type {string} */ error) => {
     app.setFeedback('open', error);
     draw();
     /** @type {HTMLElement | null} */ (body.querySelector('[name="open"]'))?.focus();
     body.querySelector('#share-open-error')?.scrollIntoView({ block: 'nearest' });
   };
-  const open = async (/** @type {TextOrError} */ { text, error, warning }, /** @type {string} */ source = '') => {
+  const open = async (/** @type {TextOrError} */ { text, error, warning }, /** @type {string} */ file = '') => {
     if (text === undefined) return fail(error);
     if (!(await app.open('open', text, { isPaused: true, warning }))) {
       const reason = app.feedback('open');
-      return fail(reason && source + reason);
+      return fail(reason && file ? texts.errorInFile({ file, error: reason }) : reason);
     }
     draft = '';
     closeDialog(body);
   };
   const submit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
-    if (draft.trim() === '') fail('Paste a story or a link first.');
+    if (draft.trim() === '') fail(texts.empty);
     else open(await readPastedText(draft));
   };
   const check = (/** @type {import('../../../core/session/panels.js').CheckRequest} */ request) => {
@@ -199,18 +207,18 @@ function openForm(app, body, draw, showsDraft) {
     const file = input.files?.[0];
     if (!file) return;
     if (await findHistory({ files: [file], text: '' })) return check({ file });
-    const result = await readScenarioFile(app.session.wasm, file);
+    const result = await readScenarioFile(app.session.wasm, file, tag);
     // Otherwise the browser ignores the same file after a correction.
     input.value = '';
     // The text appears above the error, unless the user has typed something else. Then the error names the file.
     const isEmpty = draft.trim() === '';
     if (isEmpty && result.text !== undefined) draft = result.text;
-    open(result, isEmpty ? '' : `“${file.name}”, `);
+    open(result, isEmpty ? '' : file.name);
   };
   const browse = () => /** @type {HTMLElement | null} */ (body.querySelector('input[type="file"]'))?.click();
   const [error, ...errorLines] = app.feedback('open').split('\n');
   return html`<section aria-labelledby="share-open-title">
-    <h3 id="share-open-title">Open</h3>
+    <h3 id="share-open-title">${texts.title}</h3>
     <form novalidate @submit=${submit}>
       <textarea
         class="scenario-text"
@@ -219,8 +227,8 @@ function openForm(app, body, draw, showsDraft) {
         wrap="off"
         spellcheck="false"
         autocomplete="off"
-        aria-label="A story, or a link to a moment"
-        placeholder="Paste a story or a link"
+        aria-label=${texts.field}
+        placeholder=${texts.placeholder}
         aria-invalid=${error ? 'true' : nothing}
         aria-describedby=${error ? 'share-open-error' : nothing}
         .value=${showsDraft ? draft : ''}
@@ -229,17 +237,23 @@ function openForm(app, body, draw, showsDraft) {
         }}
       ></textarea>
       <div class="row">
-        <button type="submit">Open</button>
-        <button type="button" @click=${browse}>Open a file…</button>
-        <input type="file" hidden accept=".toml,.txt,text/plain" aria-label="A story file" @change=${readChosenFile} />
-        <span class="note">This replaces the current run.</span>
-        <button type="button" @click=${() => check({})}>Check a history…</button>
+        <button type="submit">${texts.submit}</button>
+        <button type="button" @click=${browse}>${texts.browse}</button>
+        <input
+          type="file"
+          hidden
+          accept=".toml,.txt,text/plain"
+          aria-label=${texts.fileField}
+          @change=${readChosenFile}
+        />
+        <span class="note">${texts.effect}</span>
+        <button type="button" @click=${() => check({})}>${texts.check}</button>
       </div>
       <div id="share-open-error" role="alert">
         <p class="error">${withCode(error)}</p>
         ${
           errorLines.length > 0
-            ? html`<pre tabindex="0" class="scroll" aria-label="The line with the error">${errorLines.join('\n')}</pre>`
+            ? html`<pre tabindex="0" class="scroll" aria-label=${texts.errorLine}>${errorLines.join('\n')}</pre>`
             : nothing
         }
       </div>

@@ -52,6 +52,7 @@ export const pictureTexts = defineMessages('picture', {
     any: 'entry',
     several: '{count} entries',
     noOp: 'no-op',
+    noOpShort: 'no-op',
     /** A joint configuration. */
     joint: 'joint',
     configuration: 'config',

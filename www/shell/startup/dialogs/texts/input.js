@@ -1,6 +1,8 @@
-// The words of the dialogs "Type logs" and "Choose a key", in English.
+// The words of the dialogs "Type logs" and "Choose a key".
 
-export const texts = {
+import { defineMessages } from '#messages';
+
+export const inputTexts = defineMessages('input-dialogs', {
   logs: {
     title: 'Type logs',
     label: 'One line per server, with the term of each entry',
@@ -11,16 +13,17 @@ export const texts = {
       snapshot: 'This is an example, because a snapshot has replaced part of the current logs.',
       tooLong: 'This is an example, because the current logs are too long to show here.',
     },
+    /** Before a message of the parser. `lines` is "2, 5", and `count` says how many those are. */
     severities: {
-      error: { one: 'Error in line', several: 'Error in lines' },
-      warning: { one: 'Warning for line', several: 'Warning for lines' },
-      note: { one: 'Line', several: 'Lines' },
+      error: 'Error in {count, plural, one {line} other {lines}} {lines}:',
+      warning: 'Warning for {count, plural, one {line} other {lines}} {lines}:',
+      note: '{count, plural, one {Line} other {Lines}} {lines}:',
     },
     grid: {
-      count: (/** @type {number} */ servers) => `Read as ${servers} ${servers === 1 ? 'server' : 'servers'}`,
+      count: 'Read as {servers, plural, one {# server} other {# servers}}',
       index: 'index',
       empty: 'empty log',
-      more: (/** @type {number} */ entries) => `and ${entries} more`,
+      more: 'and {entries} more',
     },
     verdicts: {
       reachable: 'Raft can reach these logs.',
@@ -35,14 +38,18 @@ export const texts = {
   request: {
     title: 'Choose a key',
     operation: 'Request',
-    operations: { put: 'Write', get: 'Read', delete: 'Delete' },
+    operations: {
+      put: 'Write',
+      get: 'Read',
+      delete: 'Delete',
+    },
     key: 'Key',
     value: 'Value',
     send: 'Send',
-    taken: (/** @type {string} */ key, /** @type {string} */ free) =>
-      `This store never overwrites, so it will refuse another value for ${key}. Delete ${key} first, or use a free key such as ${free}.`,
+    taken:
+      'This store never overwrites, so it will refuse another value for {key}. Delete {key} first, or use a free key such as {free}.',
     keyIsNoWord: 'Type one word as the key, such as `color`.',
     valueIsNoWord: 'Type one word as the value, such as `red`.',
-    tooLong: (/** @type {number} */ bytes) => `Type a shorter word: a key or a value can have up to ${bytes} bytes.`,
+    tooLong: 'Type a shorter word: a key or a value can have up to {bytes} bytes.',
   },
-};
+});

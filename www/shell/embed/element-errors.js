@@ -1,4 +1,4 @@
-// What the element <raft-playground> tells the author of a page, in English.
+// What the element <raft-playground> tells the author of a page. Like the manual, it stays in English.
 
 export const texts = {
   noTranslation: 'A translation could not be loaded, so some text is in English. Reload the page.',
