@@ -9,7 +9,7 @@ import { cp, readFile, stat, writeFile } from 'node:fs/promises';
 import { basename, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
-import { makeBook, practiceScript, prepareBook } from '../lessons/book.mjs';
+import { makeBook, prepareBook, scriptFor } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
 import { CHUNK_NAMES, finishChunks } from './chunks.mjs';
 import { withFirstScreen } from './first-screen.mjs';
@@ -17,7 +17,7 @@ import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { frontPage } from '../site/front-page.mjs';
 import { writeLanguageFiles } from './language-files.mjs';
 import { copyMinimal } from './minimal.mjs';
-import { COURSE_LANGUAGES } from '../shared/languages.mjs';
+import { LANGUAGES } from '../shared/languages.mjs';
 import { makeManual } from '../manual/manual.mjs';
 import { writeSearchIndex } from '../search/search-index.mjs';
 import { writeOverviewPages } from '../site/overview-pages.mjs';
@@ -30,7 +30,7 @@ import { copySourceFiles } from '../shared/source-files.mjs';
 import { writeScenarioUrls } from './scenario-urls.mjs';
 import { fewerTexts, writePhoneTexts } from './phone-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
-import { compileCatalogs } from '../translations/esbuild-plugin.mjs';
+import { compileCatalogs, inlineCatalogs } from '../translations/esbuild-plugin.mjs';
 import { writeTemplates } from '../translations/templates.mjs';
 import { translationImports } from './translation-imports.mjs';
 
@@ -318,26 +318,20 @@ async function bundleElement(from, to, wasm, options) {
 }
 
 /**
- * Bundles the page for practice once for each language, so that a reader loads only the words of one.
+ * Bundles the course's scripts that have words once for each language, because a classic script can't load chunks.
  *
  * @param {string} from
  * @param {string} to
  * @param {import('esbuild').BuildOptions} options
  */
-async function bundlePractice(from, to, options) {
-  for (const tag of COURSE_LANGUAGES) {
-    const path = resolve(from, 'teaching/course/texts', tag, 'book.js');
-    /** @type {import('esbuild').Plugin} */
-    const ownBook = {
-      name: 'own-book',
-      setup: (context) => context.onResolve({ filter: /^\.\/texts\/en\/book\.js$/ }, () => ({ path })),
-    };
-    const shared = sharedOptions(to, { ...options, plugins: [ownBook, ...(options.plugins ?? [])] });
-    await build({
-      ...shared,
-      entryPoints: { [practiceScript(tag)]: join(from, 'teaching/course/practice.js') },
-      ...CLASSIC,
-    });
+async function bundleCourseScripts(from, to, options) {
+  for (const tag of LANGUAGES) {
+    const shared = sharedOptions(to, { ...options, plugins: [inlineCatalogs(tag), ...(options.plugins ?? [])] });
+    const entryPoints = ['practice', 'results'].map((name) => ({
+      in: join(from, `teaching/course/${name}.js`),
+      out: scriptFor(name, tag),
+    }));
+    await build({ ...shared, entryPoints, ...CLASSIC });
   }
 }
 
@@ -484,7 +478,6 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
     'site/pages/theme.js',
     'teaching/course/experiments/sliders.js',
     'teaching/course/learn.js',
-    'teaching/course/results.js',
   ].map((path) => join(from, path));
   const buildPage = async () =>
     build({ ...(isDevelopment ? pages : await withFewChunks(pages, main, live)), metafile: true });
@@ -497,7 +490,7 @@ async function buildParts(from, to, { wasm, options, isDevelopment, bookIsPrepar
       ...shared,
       entryPoints: ['site/pages/footer.js', 'site/pages/gallery.js'].map((path) => join(from, path)),
     }),
-    bundlePractice(from, to, options),
+    bundleCourseScripts(from, to, options),
     bookIsPrepared.then(() => makeBook(from, to, wasm[wasm.length - 1])),
     makeManual(join(from, '..'), to),
     bundleManual(from, join(to, 'docs'), options),

@@ -1,17 +1,19 @@
 // Makes the pages of the lessons, `learn/`, from the Markdown files in www/teaching/course/lessons/.
 // docs/teaching/authoring.md explains what a lesson contains.
 //
-// The pages in other languages are in folders `learn/TAG/`.
+// The pages in other languages are in folders `learn/TAG/`. There, a lesson without a current translation is English.
 import { Marked } from 'marked';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { glossaryTexts } from '../../www/core/texts/glossary.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
+import { bookTexts } from '../../www/teaching/course/texts/book.js';
+import { resultTexts } from '../../www/teaching/course/texts/results.js';
 import { termTexts } from '../../www/teaching/course/texts/terms.js';
 import { addExperiments, prepareExperiments } from './experiments.mjs';
 import { COUNT, LEVELS, loadExercises, writeExercises } from './exercises.mjs';
-import { COURSE_LANGUAGES } from '../shared/languages.mjs';
+import { LANGUAGES } from '../shared/languages.mjs';
 import { findMistakes } from './lesson-checks.mjs';
 import { addDiagrams } from './lesson-diagrams.mjs';
 import { exercisesHtml, parsePractice, resultHtml, switchesHtml } from './lesson-end.mjs';
@@ -20,7 +22,7 @@ import { figuresOf, readLessons, readStory } from './lesson-files.mjs';
 import { addFolds } from './lesson-folds.mjs';
 import { measureLesson } from './lesson-length.mjs';
 import { addQuestions, plainQuestions } from './lesson-questions.mjs';
-import { anchorOf, locateTerms, sectionsOfLesson, splitProse } from './lesson-sections.mjs';
+import { locateTerms, sectionsOfLesson, splitProse } from './lesson-sections.mjs';
 import { addPaper } from './paper.mjs';
 import { withSearch } from '../shared/search-field.mjs';
 import { sitePage } from '../shared/site-page.mjs';
@@ -36,20 +38,24 @@ const PAPER = 'https://raft.github.io/raft.pdf';
 /** Parts of a page in which no term becomes a link, all other tags, and the texts between them. */
 const TEXTS = /(<(a|h\d|code|blockquote|form|table|raft-playground)\b.*?<\/\2>|<[^>]*>)|([^<]+)/gs;
 const FIGURE = /<div class="frame">(<raft-playground [^>]*>)<\/raft-playground><\/div>/g;
-/**
- * The first lesson of each part of the course. The parts' titles are in `parts` in
- * www/teaching/course/texts/en/book.js and its translations, in the same order.
- */
-const PARTS = ['one-server', 'a-write', 'who-may-win', 'retries', 'exam'];
+/** The first lesson of each part of the course, by the key of the part's title in `bookTexts`. */
+const PARTS = { elections: 'one-server', log: 'a-write', safety: 'who-may-win', practice: 'retries', exam: 'exam' };
 
-/** Gives each heading the anchor that the search and the glossary link to. */
-const markdown = new Marked({
-  renderer: {
-    heading({ tokens, depth, text }) {
-      return `<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+/**
+ * Gives each heading the anchor that the search and the glossary link to.
+ *
+ * @param {Lesson} lesson
+ */
+function htmlOf({ text, anchors }) {
+  const markdown = new Marked({
+    renderer: {
+      heading({ tokens, depth, text: heading }) {
+        return `<h${depth} id="${anchors.get(heading)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+      },
     },
-  },
-});
+  });
+  return markdown.parse(text, { async: false });
+}
 
 /**
  * The book in one language.
@@ -57,34 +63,42 @@ const markdown = new Marked({
  * @typedef {object} Edition
  * @property {string} tag `en`
  * @property {string} folder of its pages
- * @property {typeof import('../../www/teaching/course/texts/en/book.js').texts} texts
+ * @property {ReturnType<typeof bookTexts> & ReturnType<typeof resultTexts>} texts
  * @property {import('../../www/core/texts/languages.js').Language['texts']} stage the texts of the figures
  * @property {import('../../www/core/texts/find-terms.js').Glossary} glossary with its terms by their English names
+ * @property {Record<string, string>} termIds the anchors in its glossary, by the same names
  * @property {(sentence: string) => string} translate the sentences of the stories
  */
+
+/**
+ * A lesson takes other characters than ASCII at the end of its address for punctuation, so a name that ends with one
+ * yields to the English.
+ *
+ * @param {string} name of a term
+ * @param {string} english
+ */
+const idOf = (name, english) => (/\w$/.test(name) ? name : english).toLowerCase().replaceAll(' ', '-');
 
 /**
  * Without what only a build can translate.
  *
  * @param {string} tag
- * @returns {Promise<Omit<Edition, 'stage' | 'translate'>>}
+ * @returns {Omit<Edition, 'stage' | 'translate'>}
  */
-async function loadEdition(tag) {
-  const isEnglish = tag === 'en';
-  const { texts } = await import(`../../www/teaching/course/texts/${tag}/book.js`);
-  const folder = isEnglish ? 'learn' : `learn/${tag}`;
-  const [own, ofStage] = [termTexts(tag), glossaryTexts(tag)];
-  const glossary = {
-    terms: { ...own.terms, ...ofStage.terms },
-    exceptions: `${own.exceptions}, ${ofStage.exceptions}`,
+function openEdition(tag) {
+  const ofCourse = termTexts(tag);
+  const ofStage = glossaryTexts(tag);
+  const terms = { ...ofCourse.terms, ...ofStage.terms };
+  return {
+    tag,
+    folder: tag === 'en' ? 'learn' : `learn/${tag}`,
+    texts: { ...bookTexts(tag), ...resultTexts(tag) },
+    glossary: { terms, exceptions: `${ofCourse.exceptions}, ${ofStage.exceptions}` },
+    termIds: Object.fromEntries(Object.entries(terms).map(([english, { name }]) => [english, idOf(name, english)])),
   };
-  return { tag, folder, texts, glossary };
 }
 
-export const editions = await Promise.all(COURSE_LANGUAGES.map(loadEdition));
-
-/** @param {string} name of a term */
-export const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
+export const editions = LANGUAGES.map(openEdition);
 
 /**
  * The first use of each term becomes a link, which www/teaching/course/ opens within the page.
@@ -92,14 +106,15 @@ export const idOf = (name) => name.toLowerCase().replaceAll(' ', '-');
  * @param {Edition} edition
  * @param {string} html
  */
-export function linkTerms({ glossary }, html) {
-  const unused = new Set(Object.values(glossary.terms));
+export function linkTerms({ glossary, termIds }, html) {
+  const unusedIds = new Map(Object.entries(glossary.terms).map(([english, term]) => [term, termIds[english]]));
   return html.replace(TEXTS, (all, tag, _, prose) => {
     if (tag) return all;
     const parts = splitProse(prose, glossary).map(({ text, term }) => {
-      if (!term || !unused.delete(term)) return text;
-      const { name, meaning } = term;
-      return `<a class="term" href="glossary.html#${idOf(name)}" data-meaning="${escapeXml(meaning)}">${text}</a>`;
+      const id = term && unusedIds.get(term);
+      if (!id) return text;
+      unusedIds.delete(term);
+      return `<a class="term" href="glossary.html#${id}" data-meaning="${escapeXml(term.meaning)}">${text}</a>`;
     });
     return parts.join('');
   });
@@ -124,11 +139,11 @@ async function addPictures({ folder, texts, stage, translate }, from, html, name
     const [{ scenario, scene = '1', controls }] = figuresOf(tag);
     const { sentenceOf, task } = stories.get(scenario) ?? {};
     const button = task ? stage.task.start : stage.tryIt;
-    const hint = task || controls === 'full' ? `\n<p class="hint">${texts.hint(button)}</p>` : '';
+    const hint = task || controls === 'full' ? `\n<p class="hint">${texts.hint({ button })}</p>` : '';
     const sentence = sentenceOf?.(scene);
     const said = escapeXml(translate(sentence ?? ''));
     const picture = `<img src="${wayTo(folder)}pictures/${scenario}-${scene}.svg" alt="${said}" loading="lazy" /><span>${said}</span>`;
-    const name = nameOf((number += 1), figuresOf(html).length);
+    const name = escapeXml(nameOf({ number: (number += 1), total: figuresOf(html).length }));
     return `<div class="frame">${tag.slice(0, -1)} role="group" aria-label="${name}">${sentence ? picture : ''}</raft-playground></div>${hint}`;
   });
 }
@@ -150,9 +165,10 @@ const wayTo = (from, to = '') => `${posix.relative(from, to)}/`;
 const linksToLanguages = ({ folder }, name) =>
   editions
     .filter((other) => other.folder !== folder)
-    .map(({ tag, texts, folder: other }) => {
+    .map(({ tag, folder: other }) => {
       const way = `${wayTo(folder, other)}${name === 'index' ? '' : `${name}.html`}`;
-      return `<a href="${way}" hreflang="${tag}" lang="${tag}">${texts.language}</a>`;
+      const ownName = new Intl.DisplayNames(tag, { type: 'language' }).of(tag);
+      return `<a href="${way}" hreflang="${tag}" lang="${tag}">${ownName}</a>`;
     })
     .join('');
 
@@ -162,42 +178,44 @@ const linksToLanguages = ({ folder }, name) =>
  * @param {Edition['texts']} texts
  */
 const scriptTexts = ({ right, wrong, practice, print, newerProgress, closeFigure, card }) => ({
-  ...{ right, wrong, newerProgress, closeFigure },
+  right: right({ reason: '{reason}' }),
+  wrong: wrong({ reason: '{reason}' }),
+  newerProgress,
+  closeFigure,
   card: { right: card.right, wrong: card.wrong },
   practice: { right: practice.right, wrong: practice.wrong, several: practice.several },
   print: { lesson: print.lesson, withAnswers: print.withAnswers },
 });
 
 /**
- * What www/teaching/course/results.js says, with `{name}` in the place of a number.
+ * The name of a script of www/teaching/course/ that is built once for each language.
  *
- * @param {Edition['texts']} texts
+ * @param {string} script
+ * @param {string} tag
  */
-export const resultTexts = ({
-  done,
-  solved,
-  continueWith,
-  rightOf,
-  newerLink,
-  exam,
-  practice: { copy, copied, selected },
-}) => ({
-  ...{ done, solved, newerLink, continueWith: continueWith('{number}'), rightOf: rightOf('{right}', '{all}') },
-  exam: { ...exam, rightOf: exam.rightOf('{right}', '{all}'), unanswered: exam.unanswered('{count}') },
-  copying: { copy, copied, selected },
-});
+export const scriptFor = (script, tag) => (tag === 'en' ? script : `${script}-${tag}`);
+
+/**
+ * The attribute for an element whose language may differ from that around it.
+ *
+ * @param {{ tag: string }} own
+ * @param {{ tag: string }} around
+ */
+const langOf = (own, around) => (own.tag === around.tag ? '' : ` lang="${own.tag}"`);
 
 /**
  * @param {Edition} edition
  * @param {{ title: string, description?: string, name: string, content: string, place?: string, script?: string }} page
  *   `place` says where in the course it is
+ * @param {Edition} [wording] of the content
  */
-function pageOf(edition, { title, description, name, content, place = '', script = 'raft-playground.js' }) {
+function pageOf(edition, page, wording = edition) {
+  const { title, description, name, content, place = '', script = 'raft-playground.js' } = page;
   const { tag, folder, texts } = edition;
   const root = wayTo(folder);
   // Only these pages show progress, which needs more texts and the earlier names of questions.
   const results = ['index', 'exam'].includes(name)
-    ? `<script src="${root}results.js" data-texts="${escapeXml(JSON.stringify(resultTexts(texts)))}"></script>`
+    ? `<script src="${root}${scriptFor('results', wording.tag)}.js"></script>`
     : '';
   const toList = name === 'index' ? '' : `<a href="./">${texts.allLessons}</a>`;
   return sitePage(
@@ -210,10 +228,10 @@ function pageOf(edition, { title, description, name, content, place = '', script
       attributes: {
         class: content.includes(' beside"') ? 'book has-passages' : 'book',
         'data-page': name,
-        'data-texts': JSON.stringify(scriptTexts(texts)),
+        'data-texts': JSON.stringify(scriptTexts(wording.texts)),
       },
-      body: `<nav class="course" aria-label="${texts.book}">${toList}<span>${place}</span>${linksToLanguages(edition, name)}</nav>
-<main id="content" tabindex="-1">
+      body: `<nav class="course" aria-label="${escapeXml(texts.book)}">${toList}<span>${place}</span>${linksToLanguages(edition, name)}</nav>
+<main id="content" tabindex="-1"${langOf(wording, edition)}>
 ${content}
 </main>`,
     }),
@@ -221,41 +239,56 @@ ${content}
 }
 
 /**
+ * The link at the end of a lesson.
+ *
  * @param {Edition} edition
+ * @param {Lesson} lesson
+ * @param {Lesson | undefined} next
+ */
+function endHtml(edition, lesson, next) {
+  const { texts } = edition;
+  const isEnglish = next && next.tag !== edition.tag;
+  const title = next && (isEnglish ? `<b lang="en">${escapeXml(next.title)}</b>` : escapeXml(next.title));
+  const link = next
+    ? `<a class="button primary next" href="${next.name}.html"><span>${texts.next}</span> ${title}</a>`
+    : `<a class="button primary next" href="./"><span>${texts.end}</span> ${texts.allLessons}</a>`;
+  return `<nav class="end" aria-label="${escapeXml(texts.next)}"${langOf(edition, lesson)}>${link}</nav>`;
+}
+
+/**
+ * @param {Edition} edition
+ * @param {Edition} wording the same edition in the language of the lesson
  * @param {string} from
  * @param {TimedLesson} lesson
  * @param {Lesson[]} lessons
  * @param {string} end after its text
  */
-async function lessonPage(edition, from, lesson, lessons, end) {
-  const { name, number, title, idea, section, minutes, text, questions } = lesson;
-  const { texts } = edition;
-  const next = lessons[number];
-  const after = next
-    ? `<a class="button primary next" href="${next.name}.html"><span>${texts.next}</span> ${escapeXml(next.title)}</a>`
-    : `<a class="button primary next" href="./"><span>${texts.end}</span> ${texts.allLessons}</a>`;
-  const withQuestions = addQuestions(linkTerms(edition, (await markdown.parse(text)) + end), questions);
-  const linked = await linkFigures(from, withQuestions, edition, (piece) => addFolds(piece, lesson, texts.fold));
+async function lessonPage(edition, wording, from, lesson, lessons, end) {
+  const { name, number, title, idea, section, minutes, questions } = lesson;
+  const { texts } = wording;
+  const withQuestions = addQuestions(linkTerms(wording, htmlOf(lesson) + end), questions);
+  const linked = await linkFigures(from, withQuestions, wording, (piece) => addFolds(piece, lesson, texts.fold));
   for (const problem of [...findMistakes(lesson, lessons, texts), ...linked.problems])
     console.warn(`${lesson.file}: ${problem}`);
-  const withPaper = await addPaper(from, await addPictures(edition, from, linked.html, texts.figure), edition);
-  const html = await addDiagrams(withPaper, edition.tag);
-  const opener = await addPictures(edition, from, await openerHtml(from, lesson), () => texts.opener);
+  const withPaper = await addPaper(from, await addPictures(wording, from, linked.html, texts.figure), wording);
+  const html = addDiagrams(withPaper, wording.tag);
+  const opener = await addPictures(wording, from, await openerHtml(from, lesson), () => texts.opener);
   const [introduction] = html.split(/<h2|<div class="passage/);
-  return pageOf(edition, {
-    title,
-    description: idea,
-    name,
-    place: texts.placeOf(number, lessons.length),
-    content: `<div class="opener beside">
-<p class="facts"><span class="paper">${texts.lesson(number)}</span>${texts.minutes(minutes)} · <a href="${PAPER}">${texts.paper}, ${section}</a></p>
+
+  const notice =
+    wording === edition
+      ? ''
+      : `<p class="untranslated" lang="${edition.tag}">${edition.texts.translation.missing}</p>\n`;
+  const content = `<div class="opener beside">
+<p class="facts"><span class="paper">${texts.lesson({ number })}</span>${texts.minutes({ minutes })} · <a href="${PAPER}">${texts.paper({ section })}</a></p>
 <h1>${escapeXml(title)}</h1>
 <p class="idea">${escapeXml(idea)}</p>
 ${opener}
-${introduction}</div>
+${notice}${introduction}</div>
 ${html.slice(introduction.length)}
-${switchesHtml(lesson.bugs, wayTo(edition.folder), texts)}<nav class="end" aria-label="${texts.next}">${after}</nav>`,
-  });
+${switchesHtml(lesson.bugs, wayTo(edition.folder), wording)}${endHtml(edition, lesson, lessons[number])}`;
+  const place = edition.texts.placeOf({ number, total: lessons.length });
+  return pageOf(edition, { title, description: idea, name, place, content }, wording);
 }
 
 /**
@@ -285,15 +318,15 @@ async function indexPage(edition, from, lessons) {
     const tasks = stories.flatMap(({ task }) => task ?? []);
     const questions = (await listQuestions(from, lesson)).filter((name) => !tasks.includes(name));
     const toTasks = tasks.map(
-      (task) => `<a href="${lesson.name}.html#task">${texts.task(escapeXml(translate(task)))}</a>`,
+      (task) => `<a href="${lesson.name}.html#task">${texts.task({ goal: escapeXml(translate(task)) })}</a>`,
     );
     return `<li data-lesson="${lesson.name}" data-questions="${questions.length}" data-tasks="${escapeXml(JSON.stringify(tasks))}">
-  <a href="${lesson.name}.html">${escapeXml(lesson.title)}</a>
-  <p>${escapeXml(lesson.idea)}</p>
-  <p class="facts">${texts.minutes(lesson.minutes)}<span class="result"></span>${toTasks.join('')}</p>
+  <a href="${lesson.name}.html"${langOf(lesson, edition)}>${escapeXml(lesson.title)}</a>
+  <p${langOf(lesson, edition)}>${escapeXml(lesson.idea)}</p>
+  <p class="facts">${texts.minutes({ minutes: lesson.minutes })}<span class="result"></span>${toTasks.join('')}</p>
 </li>`;
   };
-  const starts = PARTS.map((first) => lessons.findIndex(({ name }) => name === first));
+  const starts = Object.values(PARTS).map((first) => lessons.findIndex(({ name }) => name === first));
   const parts = starts.map(async (start, at) => {
     if (start < 0) return '';
     const items = await Promise.all(
@@ -304,10 +337,12 @@ async function indexPage(edition, from, lessons) {
         )
         .map(itemOf),
     );
-    const [title, about] = texts.parts[at];
+    const { title, about } = texts.parts[/** @type {keyof typeof PARTS} */ (Object.keys(PARTS)[at])];
     return `<h2>${title}</h2>\n<p>${about}</p>\n<ol class="lessons" start="${start + 1}">\n${items.join('\n')}\n</ol>`;
   });
   const hours = Math.round(lessons.reduce((sum, { minutes }) => sum + minutes, 0) / 60);
+  const link = `<a href="${wayTo(edition.folder)}docs/teaching/translating.html">${texts.translation.link}</a>`;
+  const origin = edition.tag === 'en' ? '' : `\n<p>${texts.translation.origin({ link })}</p>`;
   return pageOf(edition, {
     title: texts.book,
     description: texts.question,
@@ -315,10 +350,10 @@ async function indexPage(edition, from, lessons) {
     content: `<h1>${texts.book}</h1>
 <p class="idea">${texts.question}</p>
 <p>${texts.introduction}</p>
-<p><a class="button primary start" href="${lessons[0].name}.html">${texts.startWith(1)}</a></p>
-<p>${texts.howToRead(lessons[0].minutes)}</p>
+<p><a class="button primary start" href="${lessons[0].name}.html">${texts.startWith({ number: 1 })}</a></p>
+<p>${texts.howToRead({ minutes: lessons[0].minutes })}</p>${origin}
 ${(await Promise.all(parts)).join('\n')}
-<p>${texts.wholeCourse(hours)}</p>
+<p>${texts.wholeCourse({ hours })}</p>
 <p><a href="practice.html">${texts.practice.link}</a></p>
 <p><a href="glossary.html">${texts.allTerms}</a></p>`,
   });
@@ -332,15 +367,15 @@ ${(await Promise.all(parts)).join('\n')}
  * @param {Lesson[]} lessons
  */
 function glossaryPage(edition, lessons) {
-  const { tag, texts, glossary } = edition;
+  const { tag, texts, glossary, termIds } = edition;
   const places = locateTerms(glossary, lessons.flatMap(sectionsOfLesson));
   const items = Object.entries(glossary.terms)
     .map(([english, term]) => ({ ...term, english, section: places.get(term)?.section }))
     .sort((a, b) => a.name.localeCompare(b.name, tag))
     .map(({ meaning, name, section, english }) => {
       const original = english.toLowerCase() === name.toLowerCase() ? '' : ` <small lang="en">${english}</small>`;
-      const link = section ? ` <a href="${section.href}">${texts.lesson(section.lesson.number)}</a>` : '';
-      return `<dt id="${idOf(name)}">${escapeXml(name)}${original}</dt><dd>${escapeXml(meaning)}${link}</dd>`;
+      const link = section ? ` <a href="${section.href}">${texts.lesson({ number: section.lesson.number })}</a>` : '';
+      return `<dt id="${termIds[english]}">${escapeXml(name)}${original}</dt><dd>${escapeXml(meaning)}${link}</dd>`;
     });
   return pageOf(edition, {
     title: texts.terms,
@@ -350,24 +385,17 @@ function glossaryPage(edition, lessons) {
 }
 
 /**
- * The name of the built www/teaching/course/practice.js.
- *
- * @param {string} tag
- */
-export const practiceScript = (tag) => (tag === 'en' ? 'practice' : `practice-${tag}`);
-
-/**
  * www/teaching/course/practice.js shows the exercises.
  *
  * @param {Edition} edition
  */
 function practicePage(edition) {
-  const { practice, kinds } = edition.texts;
+  const { practice, kinds, copying } = edition.texts;
   const options = Object.entries(kinds).map(([kind, title]) => `<option value="${kind}">${title}</option>`);
   return pageOf(edition, {
     title: practice.title,
     name: 'practice',
-    script: `${practiceScript(edition.tag)}.js`,
+    script: `${scriptFor('practice', edition.tag)}.js`,
     content: `<h1>${practice.title}</h1>
 <noscript><p>${practice.needsScript}</p></noscript>
 <p class="fields">
@@ -377,7 +405,7 @@ function practicePage(edition) {
 <section id="exercise" class="exercise" data-count="${COUNT}" data-folder="${wayTo(edition.folder, `learn/exercises/${edition.tag}`)}"></section>
 <p class="fields">
 <label>${practice.address} <input id="link" readonly /></label>
-<button id="copy" type="button">${practice.copy}</button>
+<button id="copy" type="button">${copying.copy}</button>
 <span id="copied" role="status"></span>
 </p>`,
   });
@@ -397,12 +425,13 @@ export const inFileOf = ({ file }, work) =>
 
 /**
  * @param {Edition} edition
+ * @param {Edition} english
  * @param {string} from
  * @param {string} to
  * @param {import('./exercises.mjs').Exercises} exercises
  * @param {string} wasm
  */
-async function makeEdition(edition, from, to, exercises, wasm) {
+async function makeEdition(edition, english, from, to, exercises, wasm) {
   // A translation takes as long as the original.
   const lengths = await Promise.all(
     (await readLessons()).map((lesson) => inFileOf(lesson, () => measureLesson(from, lesson))),
@@ -414,11 +443,14 @@ async function makeEdition(edition, from, to, exercises, wasm) {
   }));
   const folder = join(to, edition.folder);
   await mkdir(folder, { recursive: true });
+  // An English text names English buttons, so its figures and exercises are English, too.
+  const inEnglish = { ...english, folder: edition.folder, termIds: edition.termIds };
   for (const lesson of lessons) {
+    const wording = lesson.tag === edition.tag ? edition : inEnglish;
     await inFileOf(lesson, async () => {
-      const end = exercisesHtml(lesson.practice, exercises, edition) + resultHtml(lesson, edition.texts);
-      const page = await lessonPage(edition, from, lesson, lessons, end);
-      const place = { wasm, tag: edition.tag, folder, root: wayTo(edition.folder) };
+      const end = exercisesHtml(lesson.practice, exercises, wording) + resultHtml(lesson, wording.texts);
+      const page = await lessonPage(edition, wording, from, lesson, lessons, end);
+      const place = { wasm, tag: wording.tag, folder, root: wayTo(edition.folder) };
       await writeFile(join(folder, `${lesson.name}.html`), await addExperiments(page, place));
     });
   }
@@ -445,8 +477,11 @@ export const prepareBook = (wasm) => Promise.all([loadExercises(wasm), prepareEx
 export async function makeBook(from, to, wasm) {
   const exercises = await loadExercises(wasm);
   await writeExercises(exercises, join(to, 'learn/exercises'));
+  const complete = [];
   for (const edition of editions) {
     const { translate, texts: stage } = await loadLanguage(edition.tag);
-    await makeEdition({ ...edition, stage, translate }, from, to, exercises, wasm);
+    complete.push({ ...edition, stage, translate });
   }
+  const [english] = complete;
+  for (const edition of complete) await makeEdition(edition, english, from, to, exercises, wasm);
 }

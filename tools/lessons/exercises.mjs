@@ -2,10 +2,10 @@
 // simulation.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { texts } from '../../www/teaching/course/texts/en/book.js';
+import { bookTexts } from '../../www/teaching/course/texts/book.js';
 import { cached } from '../shared/cache.mjs';
 import { callInWorker } from '../shared/in-worker.mjs';
-import { COURSE_LANGUAGES } from '../shared/languages.mjs';
+import { LANGUAGES } from '../shared/languages.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 import { translateExercise } from './translate-exercise.mjs';
 
@@ -16,7 +16,7 @@ import { translateExercise } from './translate-exercise.mjs';
  */
 
 /** By their names. @type {Record<string, string>} */
-export const KINDS = texts.kinds;
+export const KINDS = bookTexts('en').kinds;
 export const LEVELS = [1, 2, 3];
 /** How many exercises each file has. They are those of the seeds from 1 on. */
 export const COUNT = 30;
@@ -55,7 +55,7 @@ export async function loadExercises(wasm) {
  * @param {string} to the folder for the files; each language has its own in it
  */
 export async function writeExercises(exercises, to) {
-  for (const tag of COURSE_LANGUAGES) {
+  for (const tag of LANGUAGES) {
     await mkdir(join(to, tag), { recursive: true });
     for (const [name, questions] of Object.entries(exercises)) {
       const translated = questions.map((question) => translateExercise(question, tag));

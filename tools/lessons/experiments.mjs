@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { scenarioFormat } from '../../www/core/model/scenario-format.js';
 import { encodeLink } from '../../www/core/session/share-link.js';
 import { DOWN_SHARES } from '../../www/teaching/course/experiments/cluster-size.js';
-import { experiments } from '../../www/teaching/course/experiments/list.js';
+import { experiments, textsOfExperiment } from '../../www/teaching/course/experiments/list.js';
 import {
   SHORT_TIMEOUTS,
   SIZES,
@@ -13,22 +13,24 @@ import {
   SLOW_LATENCIES,
   TIMEOUTS,
 } from '../../www/teaching/course/experiments/setups.js';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { loadResults } from './experiments-runs.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 import { TARGET } from '../shared/styles.mjs';
+import { inlineCatalogs } from '../translations/esbuild-plugin.mjs';
 
 const FIGURE = /<figure data-experiment="(.*?)"><\/figure>/g;
 
 /**
- * The height of each picture, the classes in its legend, the stops of its sliders, and where they start.
+ * The height of each picture, the stops of its sliders, and where they start.
  *
- * @type {Record<string, { height: number, legend: string[], stops: unknown[][], start: number[] }>}
+ * @type {Record<string, { height: number, stops: unknown[][], start: number[] }>}
  */
 export const LAYOUTS = {
-  timeouts: { height: 276, legend: ['first', 'later', 'never'], stops: [TIMEOUTS.ranges], start: [4] },
-  'short-timeouts': { height: 276, legend: ['first', 'later', 'never'], stops: [SHORT_TIMEOUTS.ranges], start: [7] },
-  'cluster-size': { height: 386, legend: ['up', 'down', 'done', 'cross'], stops: [SIZES, DOWN_SHARES], start: [2, 3] },
-  latency: { height: 288, legend: ['first', 'done', 'late'], stops: [SLOW_COUNTS, SLOW_LATENCIES], start: [2, 4] },
+  timeouts: { height: 276, stops: [TIMEOUTS.ranges], start: [4] },
+  'short-timeouts': { height: 276, stops: [SHORT_TIMEOUTS.ranges], start: [7] },
+  'cluster-size': { height: 386, stops: [SIZES, DOWN_SHARES], start: [2, 3] },
+  latency: { height: 288, stops: [SLOW_COUNTS, SLOW_LATENCIES], start: [2, 4] },
 };
 
 /**
@@ -42,15 +44,15 @@ export const LAYOUTS = {
 /**
  * @param {string} outfile
  * @param {unknown} results
- * @param {Record<string, string>} texts
+ * @param {string} tag
  * @param {string} formatLine
  */
-function writeScript(outfile, results, texts, formatLine) {
-  const values = [results, texts, formatLine].map((value) => JSON.stringify(value));
+function writeScript(outfile, results, tag, formatLine) {
+  const values = [results, tag, formatLine].map((value) => JSON.stringify(value));
   const contents = `import { connectSliders } from './figure.js';
 connectSliders(document.currentScript.parentElement, ${values.join(', ')});`;
   const stdin = { contents, resolveDir: 'www/teaching/course/experiments' };
-  return build({ stdin, outfile, bundle: true, minify: true, target: TARGET });
+  return build({ stdin, outfile, bundle: true, minify: true, target: TARGET, plugins: [inlineCatalogs(tag)] });
 }
 
 /**
@@ -61,28 +63,28 @@ async function makeFigure(name, { wasm, tag, folder, root }) {
   if (!Object.hasOwn(LAYOUTS, name)) {
     throw new Error(`Unknown experiment "${name}": expected one of ${Object.keys(LAYOUTS).join(', ')}.`);
   }
-  const { height, legend, stops, start } = LAYOUTS[name];
-  /** @type {typeof import('../../www/teaching/course/texts/en/experiments.js')} */
-  const { texts } = await import(`../../www/teaching/course/texts/${tag}/experiments.js`);
-  const words = texts.figures[name];
+  const { height, stops, start } = LAYOUTS[name];
+  const words = textsOfExperiment(name, tag);
   const results = await loadResults(name, wasm);
   // A reader may keep a link, which must open the same run in later releases.
   const formatLine = `format = ${scenarioFormat(await loadSimulation(wasm))}\n`;
-  await writeScript(join(folder, `experiment-${name}.js`), results, words.shown, formatLine);
+  await writeScript(join(folder, `experiment-${name}.js`), results, tag, formatLine);
 
-  const { marks, values, result, scenario } = experiments[name](results, start, words.shown, tag);
+  const { marks, values, result, scenario } = experiments[name](results, start, tag);
   const hash = await encodeLink(formatLine + scenario);
+  const labels = Object.values(words.sliders);
+  const legend = Object.entries(words.legend).map(([kind, text]) => `<span class="${kind}">${text}</span>`);
   // A browser that restored a slider's position would leave the picture behind, hence no autocomplete.
   const sliders = stops.map(
-    ({ length }, at) => `<label><span>${words.sliders[at]}</span> <b aria-hidden="true">${values[at]}</b>
+    ({ length }, at) => `<label><span>${labels[at]}</span> <b aria-hidden="true">${values[at]}</b>
 <input type="range" max="${length - 1}" value="${start[at]}" aria-valuetext="${values[at]}" autocomplete="off" disabled /></label>`,
   );
-  return `<figure class="experiment" data-experiment="${name}" data-error="${texts.error}">
-<p class="keys" aria-hidden="true">${legend.map((kind, at) => `<span class="${kind}">${words.legend[at]}</span>`).join(' ')}</p>
-<svg class="picture" height="${height}" role="img" aria-label="${words.picture}">${marks.join('')}</svg>
+  return `<figure class="experiment" data-experiment="${name}" data-error="${escapeXml(words.error)}">
+<p class="keys" aria-hidden="true">${legend.join(' ')}</p>
+<svg class="picture" height="${height}" role="img" aria-label="${escapeXml(words.picture)}">${marks.join('')}</svg>
 <div class="sliders">${sliders.join('')}</div>
 <p class="outcome" aria-live="polite">${result}</p>
-<figcaption>${words.setup.replace(/(?<=\d)\s(?=m?s\b|%)/g, '\u00a0')} <a href="${root}?picture=columns&amp;lang=${tag}${hash}">${texts.open}</a></figcaption>
+<figcaption>${words.setup.replace(/(?<=\d)\s(?=m?s\b|%)/g, '\u00a0')} <a href="${root}?picture=columns&amp;lang=${tag}${hash}">${words.open}</a></figcaption>
 </figure>`;
 }
 

@@ -1,5 +1,4 @@
 // Replaces each `<figure data-diagram="NAME"></figure>` of a lesson with that built-in diagram.
-import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { DIAGRAMS, diagramHtml } from '../../www/teaching/diagrams/diagrams.js';
 
 const FIGURE = /<figure data-diagram="(.*?)"><\/figure>/g;
@@ -8,8 +7,7 @@ const FIGURE = /<figure data-diagram="(.*?)"><\/figure>/g;
  * @param {string} html of a lesson
  * @param {string} tag of its language
  */
-export async function addDiagrams(html, tag) {
-  if (tag !== 'en') await useTranslation(tag);
+export function addDiagrams(html, tag) {
   return html.replace(FIGURE, (_, name) => {
     const names = Object.keys(DIAGRAMS);
     if (!names.includes(name)) throw new Error(`There is no diagram “${name}”. Use one of ${names.join(', ')}.`);

@@ -1,6 +1,7 @@
 // What follows the text of a lesson: its exercises, the switches for its rules, and the result of the exam.
 import { RULES } from '../../www/views/break-it/rules.js';
 import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../../www/teaching/course/exercise-html.js';
+import { joinSentences } from '../../www/core/model/punctuation.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { COUNT, KINDS } from './exercises.mjs';
 import { translateExercise } from './translate-exercise.mjs';
@@ -54,7 +55,7 @@ export function exercisesHtml(practice, all, { tag, texts }) {
         `Unknown exercise "${kind} ${level} ${seed}": expected a kind (${Object.keys(KINDS).join(', ')}), a level from 1 to 3, and a seed from 1 to ${COUNT}.`,
       );
     const question = withoutNeedlessLogs(translateExercise(original, tag), kind);
-    const html = exerciseHtml(question, `<h3>${words.exercise(at + 1)}</h3>`, link, words);
+    const html = exerciseHtml(question, `<h3>${words.exercise({ number: at + 1 })}</h3>`, link, words);
     return `<section class="exercise" data-exercise="${kind} ${level} ${seed}">\n${html}\n</section>\n`;
   });
   return exercises.length > 0 ? `<h2>${words.exercises}</h2>\n${exercises.join('')}` : '';
@@ -65,19 +66,21 @@ export function exercisesHtml(practice, all, { tag, texts }) {
  *
  * @param {string | undefined} bugs
  * @param {string} root the way to the page
- * @param {import('./book.mjs').Edition['texts']} texts
+ * @param {import('./book.mjs').Edition} edition
  */
-export function switchesHtml(bugs, root, { breaking }) {
+export function switchesHtml(bugs, root, { tag, texts }) {
+  const { breaking } = texts;
   const all = parseBugs(bugs);
   if (all.length === 0) return '';
   const items = all.map(({ bug, test }) => {
     if (!SWITCHES[bug]) throw new Error(`Unknown bug "${bug}": expected a name from docs/bugs.md.`);
     const link = `<a href="${root}?view=break&amp;bug=${bug}" lang="en">${SWITCHES[bug]}</a>`;
-    return `<li>${link}${test ? ` · ${breaking.test} <code>${test}</code>` : ''}</li>`;
+    return `<li>${link}${test ? ` · ${breaking.test({ name: `<code>${test}</code>` })}` : ''}</li>`;
   });
   const command = `<a href="${root}docs/test-your-raft.html"><code>raft-playground test</code></a>`;
-  const ownRaft = all.some(({ test }) => test) ? ` ${breaking.ownRaft(command)}` : '';
-  return `<section class="switches"><h2>${breaking.title}</h2>\n<p>${breaking.about}${ownRaft}</p>\n<ul>${items.join('')}</ul></section>\n`;
+  const ownRaft = all.some(({ test }) => test) ? [breaking.ownRaft({ command })] : [];
+  const about = joinSentences([breaking.about, ...ownRaft], tag);
+  return `<section class="switches"><h2>${breaking.title}</h2>\n<p>${about}</p>\n<ul>${items.join('')}</ul></section>\n`;
 }
 
 /**

@@ -11,6 +11,21 @@ const MINUTES = { words: 1 / 150, scenes: 1 / 6, questions: 1, sliders: 2, tasks
  */
 const proseOf = (text) => text.replace(/^#.*|^(?:>| |- |\[[ x]\]|\d+\. )+|<[^>]*>|\]\([^)]*\)|[*`[|]/gm, '');
 
+const UNSPACED = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]/u;
+const segmenter = new Intl.Segmenter('zh', { granularity: 'word' });
+
+/**
+ * What lies between spaces is one word, unless its script has no spaces.
+ *
+ * @param {string} prose
+ */
+function countWords(prose) {
+  const wordsOf = (/** @type {string} */ piece) =>
+    UNSPACED.test(piece) ? [...segmenter.segment(piece)].map(({ segment }) => segment) : [piece];
+  const words = prose.split(/\s+/).flatMap(wordsOf);
+  return words.filter((word) => /[\p{L}\d]/u.test(word)).length;
+}
+
 /**
  * @param {string} from the page's sources
  * @param {import('./lesson-files.mjs').Lesson} lesson
@@ -18,7 +33,7 @@ const proseOf = (text) => text.replace(/^#.*|^(?:>| |- |\[[ x]\]|\d+\. )+|<[^>]*
 export async function measureLesson(from, { name, text, questions, practice }) {
   const prose = proseOf(text);
   const counts = {
-    words: prose.split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word)).length,
+    words: countWords(prose),
     scenes: 0,
     questions: questions.length,
     sliders: text.match(/ data-experiment=/g)?.length ?? 0,
@@ -35,6 +50,6 @@ export async function measureLesson(from, { name, text, questions, practice }) {
     (sum, [kind, count]) => sum + count * MINUTES[/** @type {keyof typeof MINUTES} */ (kind)],
     0,
   );
-  const sentences = prose.match(/[.!?][”“)]?(?=\s)/g)?.length ?? 1;
+  const sentences = prose.match(/[.!?][”“)]?(?=\s)|[。！？]/g)?.length ?? 1;
   return { name, ...counts, wordsPerSentence: Math.round(counts.words / sentences), minutes: Math.round(minutes) };
 }

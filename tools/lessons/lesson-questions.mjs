@@ -5,7 +5,7 @@ import { escapeXml } from '../../www/views/stage/to-svg.js';
 /** A question: a quotation with a list of choices. */
 const QUESTION = /<blockquote>\s*<p>((?:(?!<\/blockquote>).)*?)<\/p>\s*<ul>(\s*<li><input.*?)<\/ul>\s*<\/blockquote>/gs;
 /** The first sentence of a choice is its button, and the others are the reason why it is right or wrong. */
-const CHOICE = /<li><input (checked)?[^>]*> *(.*?)\.\s+(.*?)<\/li>/gs;
+const CHOICE = /<li><input (checked)?[^>]*> *(.*?)(?:\.\s+|。\s*)((?:(?!<\/li>).)+)<\/li>/gs;
 /** What Marked escapes. @type {Record<string, string>} */
 const ENTITIES = { '&amp;': '&', '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#39;': "'" };
 

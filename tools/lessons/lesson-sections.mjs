@@ -21,23 +21,8 @@ import { figuresOf } from './lesson-files.mjs';
 const CHOICE = /^> - \[[ x]\]/m;
 /** A link to a scene, or the name of a server. */
 const ABOUT_FIGURE = /\(#scene=|\bn\d\b/;
-/** Shorter words in italics are variables. */
-const SHORTEST_TERM = 3;
-
-/**
- * It has only ASCII letters, because a lesson takes other characters at the end of its address for punctuation.
- *
- * @param {string} heading
- */
-export const anchorOf = (heading) =>
-  (
-    heading
-      .toLowerCase()
-      .normalize('NFD')
-      .replace(/\p{M}/gu, '')
-      .replaceAll('ß', 'ss')
-      .match(/[a-z\d]+/g) ?? []
-  ).join('-');
+/** Such short words in italics are no terms. */
+const VARIABLE = /^\w{1,2}$/;
 
 /** @param {import('marked').Token} block */
 function introducedBy(block) {
@@ -45,9 +30,9 @@ function introducedBy(block) {
   const names = [];
   new Marked().walkTokens([block], (token) => {
     const namesRule = token.type === 'strong' && block.raw.startsWith(`> ${token.raw}`);
-    if (token.type === 'em' || namesRule) names.push(plainText([token]).replace(/\.$/, ''));
+    if (token.type === 'em' || namesRule) names.push(plainText([token]).replace(/[.。]$/, ''));
   });
-  return names.filter((name) => name.length >= SHORTEST_TERM);
+  return names.filter((name) => !VARIABLE.test(name));
 }
 
 /**
@@ -63,7 +48,14 @@ export function sectionsOfLesson(lesson) {
   for (const block of new Marked().lexer(lesson.text)) {
     if (block.type === 'heading') {
       const heading = plainText([block]);
-      section = { lesson, href: `${page}#${anchorOf(block.text)}`, heading, lines: [], spoilers: [], introduced: [] };
+      section = {
+        lesson,
+        href: `${page}#${lesson.anchors.get(block.text)}`,
+        heading,
+        lines: [],
+        spoilers: [],
+        introduced: [],
+      };
       sections.push(section);
       // The exam discusses each run only in its questions.
       if (lesson.rules) return sections.slice(0, 1);

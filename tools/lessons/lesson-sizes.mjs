@@ -15,25 +15,19 @@ const IMPORTED = /(?:from|import(\()?) ?"(\.\.?\/.*?\.js)"/g;
  */
 export function filesOfLesson(folder, page) {
   const html = readFileSync(join(folder, page), 'utf8');
-  const [, tag] = /<html lang="(\w+)"/.exec(html) ?? [];
+  // The figures of a lesson that isn't translated are English.
+  const [, tag] = /<main [^>]*lang="(.*?)"/.exec(html) ?? /<html lang="(.*?)"/.exec(html) ?? [];
   // Of what scripts load later, these come without the reader's doing.
   const translations = tag === 'en' ? [] : [`recorded-${tag}`, tag];
   const later = ['view', 'scene-table', ...translations, ...figuresOf(html).map(({ scenario }) => scenario)];
+  // Each script brings its translation.
+  const isLoaded = (/** @type {string} */ chunk) => later.includes(chunk) || chunk.endsWith(`.${tag}`);
   const sizes = new Map([[page, 0]]);
   for (const name of sizes.keys()) {
     const text = readFileSync(join(folder, name), 'utf8');
     sizes.set(name, gzipSync(text, { level: 9 }).length);
     const imported = [...text.matchAll(IMPORTED)]
-      .filter(
-        ([, isLater, file]) =>
-          !isLater ||
-          later.includes(
-            posix
-              .basename(file)
-              .replace(/-\w+\.js$/, '')
-              .replace(`.${tag}`, ''),
-          ),
-      )
+      .filter(([, isLater, file]) => !isLater || isLoaded(posix.basename(file).replace(/-\w+\.js$/, '')))
       .map(([, , file]) => file);
     for (const file of name === page ? [...text.matchAll(LINKED)].map(([, link]) => link) : imported) {
       const path = posix.join(posix.dirname(name), file);

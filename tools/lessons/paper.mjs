@@ -1,4 +1,5 @@
 // What a printed lesson shows in place of its figures: pictures with their sentences, and the questions of the stories.
+import { joinSentences } from '../../www/core/model/punctuation.js';
 import { findScene, sceneIds } from '../../www/core/model/scene-ids.js';
 import { becauseOf, choiceLabel, reasonFor } from '../../www/views/story/quiz.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
@@ -69,7 +70,13 @@ function askedPictureHtml({ folder, story, ids }, at, caption) {
  * @param {Printed['scenes']} scenes
  * @param {Edition} edition
  */
-const toldIn = (scenes, { translate }) => escapeXml(scenes.map(({ sentence }) => translate(sentence)).join(' '));
+const toldIn = (scenes, { tag, translate }) =>
+  escapeXml(
+    joinSentences(
+      scenes.map(({ sentence }) => translate(sentence)),
+      tag,
+    ),
+  );
 
 /**
  * A figure that asks nothing shows the scene that it opens with, and how the story ends, which the text discusses.

@@ -1,6 +1,6 @@
 // What the search finds in the course: the terms of the glossary, and the sections of the lessons.
 import { searchTexts } from '../../www/site/search/texts.js';
-import { editions, idOf } from '../lessons/book.mjs';
+import { editions } from '../lessons/book.mjs';
 import { locateTerms, sectionsOfLesson } from '../lessons/lesson-sections.mjs';
 import { SUBJECTS } from './section-subjects.mjs';
 
@@ -29,7 +29,7 @@ const translationsOf = (english) => editions.flatMap(({ glossary }) => glossary.
  * @returns {Entry}
  */
 function sectionEntry({ tag, folder, texts }, { lesson, href, heading, lines, spoilers, introduced }, explained) {
-  const number = texts.lesson(lesson.number);
+  const number = texts.lesson({ number: lesson.number });
   /** @type {Entry} */
   const entry = {
     kind: 'lesson',
@@ -71,7 +71,7 @@ export function courseEntries(edition, lessons) {
     /** @type {Entry} */
     const entry = {
       kind: 'term',
-      href: `${folder}/glossary.html#${idOf(name)}`,
+      href: `${folder}/glossary.html#${edition.termIds[english]}`,
       title: name,
       context: english.toLowerCase() === name.toLowerCase() ? '' : english,
       text: meaning,

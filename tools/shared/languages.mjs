@@ -20,5 +20,3 @@ export const LANGUAGES = ['en', ...TRANSLATIONS];
  */
 export const translationOf = (name) =>
   TRANSLATIONS.find((tag) => new RegExp(`[/-]${tag}(/|\\.js(on)?$)|\\.${tag}-\\w+\\.js$`).test(name));
-
-export const COURSE_LANGUAGES = ['en', 'de'];

@@ -3,7 +3,7 @@
 // Its first link skips it, so each page needs a `<main id="content">`.
 import { pageTexts } from '../../www/core/texts/page.js';
 import { useTranslation } from '../../www/core/texts/catalogs.js';
-import { COURSE_LANGUAGES, TRANSLATIONS } from './languages.mjs';
+import { TRANSLATIONS } from './languages.mjs';
 
 /** @typedef {'home' | 'learn' | 'stories' | 'teach' | 'lab' | 'break' | 'docs'} Place */
 
@@ -24,7 +24,7 @@ export function placesIn(tag) {
   const page = (query = '') => [query, option].filter(Boolean).join('&amp;').replace(/^./, '?$&');
   return {
     home: page(),
-    learn: `learn/${COURSE_LANGUAGES.includes(tag) ? folder : ''}`,
+    learn: `learn/${folder}`,
     stories: `stories/${folder}`,
     teach: `teach/${folder}`,
     lab: page('view=lab'),

@@ -53,7 +53,7 @@ export async function planSite() {
     '(index|frame|test|404).html',
     '(style|late|site|overview|picture|lab|plots|break|learn|handout|test).css',
     '(main|first-paint|worker|theme|footer|gallery|test|raft-playground|frame|frame-error|sim).js',
-    `(learn|results|sliders|practice|practice-${language}).js`,
+    `(learn|sliders|(practice|results)(-${language})?).js`,
     '(latest-view|package-files|open-story|register-worker|service-worker).js',
     'reload-offer.(js|css)',
     'pack-[0-9a-f]{16}.json',

@@ -7,7 +7,7 @@ import { WINDOW_SIZE, layoutWindow } from '../../www/addons/history/history-wind
 import { LECTURES } from '../../www/core/model/lectures.js';
 import { BAR } from '../../www/core/model/request-chart.js';
 import { element, escapeXml } from '../../www/views/stage/to-svg.js';
-import { COURSE_LANGUAGES, LANGUAGES } from '../shared/languages.mjs';
+import { LANGUAGES } from '../shared/languages.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { writeOffers } from './offers.mjs';
 import { captionedPicture, entrance, footer, openEdition, picture } from './overview-parts.mjs';
@@ -24,7 +24,7 @@ const LANE_NAMES = 16;
 async function learn(edition) {
   const { tag, place } = edition;
   const words = edition.words.front;
-  const lessons = await readLessons(COURSE_LANGUAGES.includes(tag) ? tag : 'en');
+  const lessons = await readLessons(tag);
   const { number, section, title } = lessons.filter(({ text }) => text.includes('scenario="replication"'))[0];
   return entrance({
     title: words.learn,

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { encodeLink } from '../../www/core/session/share-link.js';
 import { figuresOf, readLessons } from '../lessons/lesson-files.mjs';
 import { measureLesson } from '../lessons/lesson-length.mjs';
-import { COURSE_LANGUAGES } from '../shared/languages.mjs';
 
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
 /** @typedef {Edition['stories'][number]} Story */
@@ -77,10 +76,9 @@ async function historyOffer({ from, wasm, tag, words }) {
 export async function writeOffers(edition, to) {
   const { tag, stories, names, place } = edition;
   const words = edition.words.offers;
-  const courseTag = COURSE_LANGUAGES.includes(tag) ? tag : 'en';
   // The exam asks about its stories, and does not explain them.
-  const lessons = (await readLessons(courseTag)).filter(({ rules }) => !rules);
-  const lessonOffers = await Promise.all(lessons.map((lesson) => lessonOffer(edition, lesson, courseTag)));
+  const lessons = (await readLessons(tag)).filter(({ rules }) => !rules);
+  const lessonOffers = await Promise.all(lessons.map((lesson) => lessonOffer(edition, lesson, lesson.tag)));
   /** @type {Offer[]} */
   const afterLast = [
     { label: names.break, title: words.breakIt, lang: tag, href: '?view=break' },

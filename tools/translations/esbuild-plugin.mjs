@@ -4,10 +4,46 @@ import { join } from 'node:path';
 import { TRANSLATIONS } from '../shared/languages.mjs';
 import { declaresCatalogs, importCatalogs } from './catalog-modules.mjs';
 import { compileCatalog } from './define.mjs';
+import { readTranslations } from './translations.mjs';
 
 /** @import { Catalog } from './define.mjs' */
 
 const RUNTIME = join(import.meta.dirname, '../../www/core/texts/catalogs.js');
+const INLINE_RUNTIME = join(import.meta.dirname, '../../www/core/texts/compiled-messages.js');
+
+/**
+ * @param {import('esbuild').PluginBuild} context
+ * @param {string} imports what the code needs
+ * @param {(catalog: Catalog) => string} codeOf
+ */
+function replaceCatalogs(context, imports, codeOf) {
+  context.onLoad({ filter: /[/\\]texts([/\\][\w-]+)?\.js$/, namespace: 'file' }, async ({ path }) => {
+    if (!declaresCatalogs(path)) return undefined;
+    const lines = (await importCatalogs(path)).map(([name, catalog]) => `export const ${name} = ${codeOf(catalog)};`);
+    return { contents: [imports, ...lines].join('\n') };
+  });
+}
+
+/**
+ * For a classic script, which can't load chunks. Each catalog has this language inline, and returns it for any tag.
+ * It has English only for the messages that lack a translation.
+ *
+ * @param {string} tag
+ * @returns {import('esbuild').Plugin}
+ */
+export const inlineCatalogs = (tag) => ({
+  name: 'inline-catalogs',
+  setup(context) {
+    replaceCatalogs(context, `import { openMessages } from ${JSON.stringify(INLINE_RUNTIME)};`, (catalog) => {
+      const all = catalog.messages();
+      const translated = tag === 'en' ? [] : readTranslations(tag, catalog.name, all).map(({ message }) => message);
+      const messages = () => all.filter((message) => !translated.includes(message));
+      let code = `openMessages(${compileCatalog({ ...catalog, messages }, 'en')}, 'en')`;
+      if (translated.length > 0) code = `openMessages(${compileCatalog(catalog, tag)}, '${tag}', ${code})`;
+      return `((texts) => () => texts)(${code})`;
+    });
+  },
+});
 
 /**
  * @param {string[]} tags the translations that the bundle can load
@@ -31,14 +67,7 @@ export const compileCatalogs = (tags = TRANSLATIONS) => ({
       return `registerCatalog(${compileCatalog(catalog, 'en')}, { ${importers.join(', ')} })`;
     };
 
-    context.onLoad({ filter: /[/\\]texts([/\\][\w-]+)?\.js$/, namespace: 'file' }, async ({ path }) => {
-      if (!declaresCatalogs(path)) return undefined;
-      const lines = [`import { registerCatalog } from ${JSON.stringify(RUNTIME)};`];
-      for (const [name, catalog] of await importCatalogs(path))
-        lines.push(`export const ${name} = ${codeOf(catalog)};`);
-      return { contents: lines.join('\n') };
-    });
-
+    replaceCatalogs(context, `import { registerCatalog } from ${JSON.stringify(RUNTIME)};`, codeOf);
     context.onResolve({ filter: /^locales\/.*\.po$/ }, ({ path }) => ({ path, namespace: 'translation' }));
     context.onLoad({ filter: /.*/, namespace: 'translation' }, ({ path }) => ({ contents: translations.get(path) }));
   },

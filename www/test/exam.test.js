@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { listQuestions, resultTexts } from '../../tools/lessons/book.mjs';
+import { listQuestions } from '../../tools/lessons/book.mjs';
 import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { parsePractice, parseRules } from '../../tools/lessons/lesson-end.mjs';
 import { parseResult, resultHash, summaryHtml } from '../teaching/course/exam.js';
 import { FirstAnswers } from '../teaching/course/first-answers.js';
 import { currentName, resultOf, saveProgress } from '../teaching/course/progress.js';
-import { texts } from '../teaching/course/texts/en/book.js';
+import { resultTexts } from '../teaching/course/texts/results.js';
 import { useStorage } from './fake-storage.js';
 import { releasedFiles } from './released-files.js';
 
@@ -32,13 +32,13 @@ test('a link has one answer for each question', () => {
 });
 
 test('the summary separates the rules', () => {
-  const html = summaryHtml(['One vote', 'A <majority>'], [true, false], resultTexts(texts).exam);
+  const html = summaryHtml(['One vote', 'A <majority>'], [true, false], resultTexts('en').exam);
   assert.match(html, /1 of 2 right/);
   assert.match(html, /Rules mastered<\/h3><ul><li>One vote<\/li>/);
   assert.match(html, /Rules to practice<\/h3><ul><li>A &lt;majority&gt;<\/li>/);
-  assert.doesNotMatch(summaryHtml(['One vote'], [true], resultTexts(texts).exam), /to practice/);
-  assert.doesNotMatch(summaryHtml(['One vote'], [undefined], resultTexts(texts).exam), /One vote/, 'not yet tried');
-  assert.match(summaryHtml(['a', 'b'], [false, undefined], resultTexts(texts).exam), /0 of 2 right.* 1 unanswered/);
+  assert.doesNotMatch(summaryHtml(['One vote'], [true], resultTexts('en').exam), /to practice/);
+  assert.doesNotMatch(summaryHtml(['One vote'], [undefined], resultTexts('en').exam), /One vote/, 'not yet tried');
+  assert.match(summaryHtml(['a', 'b'], [false, undefined], resultTexts('en').exam), /0 of 2 right.* 1 unanswered/);
 });
 
 test('each question of the exam is about one rule', async () => {

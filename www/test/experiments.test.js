@@ -8,7 +8,7 @@ import { decodeLink } from '../core/session/share-link.js';
 import { DOWN_SHARES, availability } from '../teaching/course/experiments/cluster-size.js';
 import { experiments } from '../teaching/course/experiments/list.js';
 import { SHORT_TIMEOUTS, SIZES, SLOW_LATENCIES, TIMEOUTS } from '../teaching/course/experiments/setups.js';
-import { COURSE_LANGUAGES } from '../../tools/shared/languages.mjs';
+import { LANGUAGES } from '../../tools/shared/languages.mjs';
 import { Playground } from './packages.js';
 
 const WASM = 'www/pkg/fast/fast_bg.wasm';
@@ -96,12 +96,11 @@ test('a commit takes one round trip to the nearest majority', () => {
 });
 
 test('each position of the sliders has a complete picture and sentence in each language', async () => {
-  for (const tag of COURSE_LANGUAGES) {
-    const { texts } = await import(`../teaching/course/texts/${tag}/experiments.js`);
+  for (const tag of LANGUAGES) {
     for (const [name, { stops }] of Object.entries(LAYOUTS)) {
       const [first, second = [0]] = stops;
       for (const positions of first.flatMap((_, a) => second.map((_, b) => [a, b]))) {
-        const shown = experiments[name](results[name], positions, texts.figures[name].shown, tag);
+        const shown = experiments[name](results[name], positions, tag);
         assert.doesNotMatch(
           Object.values(shown).join(),
           /undefined|NaN|Infinity|[{}]|"-[\d.]+%/,

@@ -151,7 +151,7 @@ test('an author gets one sentence for each mistake', async () => {
 >
 > - [ ] So. No.
 `;
-  const all = ['a', 'b'].map((name, at) => ({ name, file: `lessons/01-${name}.md`, number: at + 1, text }));
+  const all = ['a', 'b'].map((name, at) => ({ name, tag: 'en', file: `lessons/01-${name}.md`, number: at + 1, text }));
   assert.deepEqual(findMistakes(all[1], all, editions[0].texts), [
     '01-a.md has the same number: renumber one of them.',
     'mark the right choice of “Why?” with [x].',
@@ -178,6 +178,13 @@ test('a question becomes plain text', () => {
     { text: 'No', isRight: false, why: 'Four.' },
   ];
   assert.deepEqual(plainQuestions(text), [{ text: 'Is a < b in lesson 1?', choices }]);
+});
+
+test('a Chinese choice ends at its first full stop, and Chinese words are counted', async () => {
+  const text = '> 当选了吗？\n>\n> - [x] 没有。多数派是四台。还差一票。\n';
+  assert.deepEqual(plainQuestions(text)[0].choices, [{ text: '没有', isRight: true, why: '多数派是四台。还差一票。' }]);
+  const length = await measureLesson('www', { name: '', text: '我们需要选举。n1 已经崩溃。', questions: [] });
+  assert.deepEqual([length.words, length.wordsPerSentence], [6, 3]);
 });
 
 test('the built page lists the questions of each lesson for lectures, in each language', () => {
@@ -313,7 +320,7 @@ test('a lesson links to switches that exist, and names a test exactly where it f
       for (const { folder } of editions) assert.ok(pages.get(`${folder}/${name}.html`).includes(`;bug=${bug}"`), bug);
     }
   }
-  assert.throws(() => switchesHtml('forget_vot', '../', editions[0].texts), /Unknown bug "forget_vot"/);
+  assert.throws(() => switchesHtml('forget_vot', '../', editions[0]), /Unknown bug "forget_vot"/);
 });
 
 test('all links between the pages lead somewhere', () => {
@@ -321,7 +328,9 @@ test('all links between the pages lead somewhere', () => {
     const { pathname, hash } = new URL(link, `http://page/${from}`);
     if (pathname.startsWith('/docs/')) return existsSync(`dist${pathname}`);
     const page = pages.get(pathname.slice(1).replace(/\/$/, '/index.html'));
-    return page !== undefined && (!hash || page.includes(`id="${decodeURIComponent(hash.slice(1))}"`));
+    // An English lesson in a translated edition has other anchors than its neighbors expect, and the reverse.
+    const mayMiss = [page, pages.get(from)].some((html) => html?.includes('class="untranslated"'));
+    return page !== undefined && (!hash || mayMiss || page.includes(`id="${decodeURIComponent(hash.slice(1))}"`));
   };
   const links = [...pages].flatMap(([name, html]) =>
     [...html.split('</header>')[1].matchAll(/<a [^>]*href="(?!https:)([^"?]*)[^"]*"/g)].map(([, link]) => [name, link]),

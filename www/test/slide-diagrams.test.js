@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { addDiagrams } from '../../tools/lessons/lesson-diagrams.mjs';
 import { LANGUAGES } from '../../tools/shared/languages.mjs';
 import { readRecording } from '../../tools/shared/picture.mjs';
-import { loadLanguage } from '../core/texts/languages.js';
 import { DIAGRAMS, diagramHtml } from '../teaching/diagrams/diagrams.js';
 import { SERVERS } from '../teaching/diagrams/majorities.js';
 import { TRANSITIONS } from '../teaching/diagrams/roles.js';
@@ -22,19 +21,17 @@ test('a lecture file can name exactly the diagrams that are drawn', () => {
   assert.ok(warnings[0].endsWith(`expected ${Object.keys(DIAGRAMS).join(', ')}.`), warnings[0]);
 });
 
-test('a lesson that names an unknown diagram fails to build', async () => {
-  await assert.rejects(addDiagrams('<figure data-diagram="role"></figure>', 'en'), /“role”. Use one of roles, /);
+test('a lesson that names an unknown diagram fails to build', () => {
+  assert.throws(() => addDiagrams('<figure data-diagram="role"></figure>', 'en'), /“role”. Use one of roles, /);
 });
 
 for (const tag of LANGUAGES) {
-  test(`in ${tag}, every label is whole and legible, and a screen reader gets its words`, async () => {
-    await loadLanguage(tag);
+  test(`in ${tag}, every label is whole and legible, and a screen reader gets its words`, () => {
     const { rpcs, majorities } = diagramTexts(tag);
     const reworded = [rpcs.receivers, majorities.crashed];
     for (const name of Object.keys(DIAGRAMS)) {
       const html = diagramHtml(name, tag);
       assert.doesNotMatch(html, /…|undefined|NaN/);
-      if (tag !== 'en') assert.notEqual(html, diagramHtml(name, 'en'));
 
       const labels = [...html.matchAll(/<text class="(?:start|middle|end)"[^>]* font-size="(.*?)">(.*?)</g)];
       assert.ok(labels.length > 5);
@@ -46,6 +43,11 @@ for (const tag of LANGUAGES) {
     }
   });
 }
+
+test('a diagram has the words of its language', () => {
+  assert.match(diagramHtml('roles', 'de'), />Kandidat</);
+  assert.match(diagramHtml('roles', 'zh-Hans'), />候选者</);
+});
 
 test('the roles change in the built-in stories just as the arrows say', async () => {
   const seen = new Set();

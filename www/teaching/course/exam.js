@@ -5,19 +5,12 @@
 // The format says which rules the digits stand for: the exam keeps each list of rules that it ever had.
 
 import { escapeXml } from '../../views/stage/to-svg.js';
-import { fill } from './fill.js';
 import { copyText } from '../../core/widgets/clipboard.js';
 import { FirstAnswers } from './first-answers.js';
 
 const START = '#result=';
 
-/** @typedef {typeof import('./texts/en/book.js').texts} Book */
-/**
- * The texts are part of the page, so no other language loads: see `resultTexts` in tools/lessons/book.mjs.
- *
- * @typedef {Record<'done' | 'solved' | 'continueWith' | 'rightOf' | 'newerLink', string> & {
- *   exam: Record<keyof Book['exam'], string>, copying: Record<'copy' | 'copied' | 'selected', string> }} Texts
- */
+/** @typedef {ReturnType<typeof import('./texts/results.js').resultTexts>} Texts */
 
 /**
  * What a link says, or the name of the sentence that says why it is refused.
@@ -54,8 +47,8 @@ export function summaryHtml(rules, answers, texts) {
   };
   const right = answers.filter(Boolean).length;
   const open = answers.filter((answer) => answer === undefined).length;
-  const unanswered = open > 0 ? ` · ${fill(texts.unanswered, { count: open })}` : '';
-  return `<p><strong>${fill(texts.rightOf, { right, all: answers.length })}</strong>${unanswered}</p>
+  const unanswered = open > 0 ? ` · ${texts.unanswered({ count: open })}` : '';
+  return `<p><strong>${texts.rightOf({ right, all: answers.length })}</strong>${unanswered}</p>
 <div class="rules">${list(texts.mastered, { isRight: true })}${list(texts.toPractice, { isRight: false })}</div>`;
 }
 

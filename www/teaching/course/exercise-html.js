@@ -11,7 +11,7 @@ import { escapeXml } from '../../views/stage/to-svg.js';
 /**
  * The sentences around exercises.
  *
- * @typedef {typeof import('./texts/en/book.js').texts.practice} Texts
+ * @typedef {ReturnType<typeof import('./texts/book.js').bookTexts>['practice']} Texts
  */
 
 /**
@@ -62,14 +62,17 @@ export function exerciseHtml({ text, form, nodes, events, requests, choices }, h
   const items = (/** @type {string[]} */ list) => list.map((item) => `<li>${escapeXml(item)}</li>`).join('');
   const choice = (/** @type {ExerciseQuestion['choices'][number]} */ { id, is_right, reason }) => {
     const type = isSeveral ? 'type="checkbox"' : 'type="radio" required';
+    const verdict = is_right ? texts.isRight : texts.isWrong;
     return `<label><input ${type} name="choice" value="${escapeXml(id)}" data-is-right="${is_right}" /> ${escapeXml(id)}</label>
-<p class="reason${is_right ? ' right' : ''}" hidden>${is_right ? texts.yes : texts.no}. ${escapeXml(reason)}</p>`;
+<p class="reason${is_right ? ' right' : ''}" hidden>${escapeXml(verdict({ reason }))}</p>`;
   };
+  const describe = (/** @type {ExerciseQuestion['requests'][number]} */ request) =>
+    (request.answer ? texts.answeredRequest : texts.request)({ ...request });
   return `${heading}
 <p>${escapeXml(text)}</p>
 ${nodes.length > 0 ? nodesHtml(nodes, texts) : ''}
 ${events.length > 0 ? `<ol>${items(events)}</ol>` : ''}
-${requests.length > 0 ? `<ul>${items(requests.map(texts.request))}</ul>` : ''}
+${requests.length > 0 ? `<ul>${items(requests.map(describe))}</ul>` : ''}
 <form>
 <fieldset${form === 'one' || isSeveral ? '' : ' class="numbers"'}>
 <legend>${isSeveral ? texts.several : texts.one}</legend>
@@ -88,7 +91,7 @@ ${after}
 function stateOf({ term, is_leader, is_down }, texts) {
   if (is_down) return texts.isDown;
   if (term === undefined) return '';
-  return is_leader ? texts.leads(term) : texts.inTerm(term);
+  return is_leader ? texts.leads({ term }) : texts.inTerm({ term });
 }
 
 /**

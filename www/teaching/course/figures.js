@@ -5,7 +5,7 @@ import { connectCards } from './cards.js';
 import { createDock } from './dock.js';
 
 /** @typedef {import('../../shell/embed/raft-playground.js').RaftPlayground} Figure */
-/** @typedef {Pick<typeof import('./texts/en/book.js').texts, 'closeFigure' | 'card'>} Texts */
+/** @typedef {Pick<ReturnType<typeof import('./texts/book.js').bookTexts>, 'closeFigure' | 'card'>} Texts */
 
 /** The names in the text, without those in the SVG of a diagram. */
 const NAMES = '.name:not(text)';

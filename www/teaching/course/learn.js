@@ -53,7 +53,11 @@ correctAddress();
 // The text is ready before DOMContentLoaded, which waits for the script of the figures.
 document.addEventListener('readystatechange', () => {
   if (document.readyState !== 'interactive') return;
-  /** tools/lessons/book.mjs has chosen them. @type {typeof import('./texts/en/book.js').texts} */
+  /**
+   * `scriptTexts` in tools/lessons/book.mjs has chosen them.
+   *
+   * @type {Record<'right' | 'wrong', string> & ReturnType<typeof import('./texts/book.js').bookTexts>}
+   */
   const texts = JSON.parse(document.body.dataset.texts ?? '');
   document.addEventListener('DOMContentLoaded', () => connectFigures(texts));
   playOpener();

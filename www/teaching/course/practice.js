@@ -4,9 +4,12 @@
 import { copyText } from '../../core/widgets/clipboard.js';
 import { addressOf, exerciseHtml, parseAddress, withoutNeedlessLogs } from './exercise-html.js';
 import { addSheetFields } from './sheet.js';
-// The build makes this script once for each language, with the words of that language.
-import { texts as book } from './texts/en/book.js';
+import { bookTexts } from './texts/book.js';
+import { resultTexts } from './texts/results.js';
 
+// The build makes this script once for each language, with its words inline, so they are there at once.
+const book = bookTexts(document.documentElement.lang);
+const { newerLink, copying } = resultTexts(document.documentElement.lang);
 const texts = book.practice;
 const find = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const kindField = /** @type {HTMLSelectElement} */ (find('kind'));
@@ -39,7 +42,7 @@ async function showExercise() {
   if (typeof wanted === 'string') {
     exercises = Promise.resolve(undefined);
     linkField.value = location.href;
-    const sentence = wanted === 'newer' ? book.newerLink : texts.unknown;
+    const sentence = wanted === 'newer' ? newerLink : texts.unknown;
     place.innerHTML = `<p role="alert">${sentence}</p><button type="button" data-next="1">${texts.next}</button>`;
     return;
   }
@@ -63,7 +66,7 @@ async function showExercise() {
   if (address !== location.href) return;
   const next = `<button type="button" data-next="${(seed % count) + 1}">${texts.next}</button>`;
   place.innerHTML = questions
-    ? exerciseHtml(questions[seed - 1], `<h2 tabindex="-1">${texts.exercise(seed)}</h2>`, next, texts)
+    ? exerciseHtml(questions[seed - 1], `<h2 tabindex="-1">${texts.exercise({ number: seed })}</h2>`, next, texts)
     : `<p role="alert">${texts.notLoaded}</p>`;
 }
 
@@ -75,7 +78,7 @@ place.addEventListener('click', async ({ target }) => {
 });
 for (const field of [kindField, levelField]) field.addEventListener('change', () => goTo(1));
 find('copy').addEventListener('click', async () => {
-  find('copied').textContent = await copyText(linkField.value, linkField, texts);
+  find('copied').textContent = await copyText(linkField.value, linkField, copying);
 });
 addEventListener('popstate', showExercise);
 addSheetFields(kindField, () => exercises, book);

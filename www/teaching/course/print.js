@@ -10,7 +10,7 @@ export function printPage(hasAnswers) {
 /**
  * Adds the buttons below a lesson.
  *
- * @param {typeof import('./texts/en/book.js').texts.print} texts
+ * @param {ReturnType<typeof import('./texts/book.js').bookTexts>['print']} texts
  */
 export function addPrintButtons(texts) {
   const place = document.createElement('p');

@@ -1,6 +1,6 @@
 // Questions in the text: each choice says at once whether it is right, and why.
 
-/** @param {{ right: string, wrong: string }} texts */
+/** @param {{ right: string, wrong: string }} texts each with `{reason}` in it */
 export function markAnswers(texts) {
   document.addEventListener('click', ({ target }) => {
     const chosen = target instanceof Element ? target.closest('button') : null;
@@ -11,7 +11,8 @@ export function markAnswers(texts) {
     }
     const isRight = chosen.dataset.isRight === 'true';
     const status = /** @type {HTMLElement} */ (question.querySelector('[role=status]'));
-    status.textContent = `${isRight ? texts.right : texts.wrong} ${chosen.dataset.reason}`;
+    const verdict = isRight ? texts.right : texts.wrong;
+    status.textContent = verdict.replace('{reason}', () => chosen.dataset.reason ?? '');
     // A figure sends the same event.
     question.dispatchEvent(new CustomEvent('answered', { bubbles: true, detail: { question: question.id, isRight } }));
   });

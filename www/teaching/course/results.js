@@ -1,11 +1,11 @@
 // The second script of the list of lessons and of the exam: it shows the progress, and grades the exam.
 
-import { fill } from './fill.js';
 import { showExamResult } from './exam.js';
 import { resultOf } from './progress.js';
+import { resultTexts } from './texts/results.js';
 
-/** @type {import('./exam.js').Texts} */
-const texts = JSON.parse(document.currentScript?.dataset.texts ?? '');
+// The build makes this script once for each language, with its words inline, so they are there at once.
+const texts = resultTexts(document.documentElement.lang);
 
 /** Shows in the list of lessons what is done, and offers the next one. */
 function showProgress() {
@@ -16,7 +16,7 @@ function showProgress() {
     item.toggleAttribute('data-done', isDone);
     const facts = [
       isDone && texts.done,
-      right > 0 && fill(texts.rightOf, { right, all: questions }),
+      right > 0 && texts.rightOf({ right, all: Number(questions) }),
       isSolved && texts.solved,
     ];
     item.querySelector('.result')?.replaceChildren(...facts.flatMap((fact) => (fact ? ` · ${fact}` : [])));
@@ -24,7 +24,7 @@ function showProgress() {
   const next = items.findIndex((item) => !item.hasAttribute('data-done'));
   const start = document.querySelector('a.start');
   if (next < 1 || !start) return;
-  start.textContent = fill(texts.continueWith, { number: next + 1 });
+  start.textContent = texts.continueWith({ number: next + 1 });
   start.setAttribute('href', items[next].querySelector('a')?.getAttribute('href') ?? '');
 }
 

@@ -4,7 +4,7 @@ import { escapeXml } from '../../views/stage/to-svg.js';
 import { exerciseHtml } from './exercise-html.js';
 
 /** @typedef {import('../../core/model/types.js').ExerciseQuestion} ExerciseQuestion */
-/** @typedef {typeof import('./texts/en/book.js').texts} Texts */
+/** @typedef {ReturnType<typeof import('./texts/book.js').bookTexts>} Texts */
 
 /**
  * The right choices, each with its reason.
@@ -26,9 +26,11 @@ const answerHtml = ({ choices }) =>
 function sheetHtml(title, exercises, hasAnswers, { practice, print: words }) {
   const sections = exercises.map(
     ([number, question]) =>
-      `<section class="exercise">${exerciseHtml(question, `<h2>${practice.exercise(number)}</h2>`, '', practice)}</section>`,
+      `<section class="exercise">${exerciseHtml(question, `<h2>${practice.exercise({ number })}</h2>`, '', practice)}</section>`,
   );
-  const answers = exercises.map(([number, question]) => `<h2>${practice.exercise(number)}</h2>${answerHtml(question)}`);
+  const answers = exercises.map(
+    ([number, question]) => `<h2>${practice.exercise({ number })}</h2>${answerHtml(question)}`,
+  );
   return `<h1>${escapeXml(title)}</h1>
 <p class="name">${words.name}</p>
 ${sections.join('\n')}

@@ -2,12 +2,12 @@
 
 import { ROLE_MARK } from '../../views/stage/role-marks.js';
 import { drawHead, drawTimer, headClass } from '../../views/stage/shapes.js';
-import { BASELINE, REGULAR_WIDTH, round, textAt, textWidth, wrapText } from '../../views/stage/text.js';
+import { BASELINE, REGULAR_WIDTH, round, textAt, wrapText } from '../../views/stage/text.js';
 import { element, escapeXml } from '../../views/stage/to-svg.js';
 
 /** @import { Shape } from '../../views/stage/text.js' */
 
-/** @typedef {typeof import('./texts/en.js').texts} Words */
+/** @typedef {ReturnType<typeof import('./texts.js').diagramTexts>} Words */
 /** @typedef {{ height: number, groups: string[], description: string[] }} Drawing */
 /** @typedef {{ x: number, y: number, width: number, height: number }} Box with its upper left corner */
 /** @typedef {[x: number, y: number]} Point */
@@ -79,8 +79,9 @@ export function arrow(...points) {
 function fitLines(text, { width, height }) {
   let size = TEXT_SIZE;
   for (; size > MIN_TEXT_SIZE; size = round(size - 0.1)) {
-    const cutsWord = text.split(' ').some((word) => textWidth(word, size) > width);
-    const isTooTall = wrapText(text, size, width).length * LINE_HEIGHT * size > height;
+    const lines = wrapText(text, size, width);
+    const cutsWord = lines.some((line) => line.includes('…'));
+    const isTooTall = lines.length * LINE_HEIGHT * size > height;
     if (!cutsWord && !isTooTall) break;
   }
   return { lines: wrapText(text, size, width), size };

@@ -63,7 +63,7 @@ export const TRANSITIONS = [
  * @returns {Drawing}
  */
 export function drawRoles(words) {
-  const { causes, becomes } = words.roles;
+  const { causes, sentences } = words.roles;
   const boxes = ROLES.flatMap(([role, top]) => [
     panel('shaft', { ...BOX, y: top }),
     // A follower has no crown to leave room for.
@@ -74,6 +74,6 @@ export function drawRoles(words) {
     arrow(...path),
     paragraph(causes[cause], label, { align }),
   ]);
-  const description = TRANSITIONS.map(({ cause, from, to }) => becomes(from && words[from], words[to], causes[cause]));
+  const description = TRANSITIONS.map(({ cause }) => sentences[cause]({ cause: causes[cause] }));
   return { height: 104, groups: [...boxes, ...arrows], description };
 }

@@ -75,14 +75,15 @@ export function drawRpcs(words) {
   let top = 0;
   for (const rpc of RPCS) {
     groups.push(...drawHeading(rpc, top, words));
-    description.push(rpcs.sends(words[rpc.sender], rpc.name));
+    description.push(rpcs[rpc.name].sends);
     top += HEADING_HEIGHT;
 
     for (const direction of /** @type {const} */ (['request', 'reply'])) {
       const meanings = rpcs[rpc.name][direction];
       const message = drawMessage(rpcs[direction], meanings, top);
       groups.push(...message.groups);
-      description.push(...Object.entries(meanings).map(([field, text]) => `${rpcs[direction]}, ${field}: ${text}`));
+      for (const [field, meaning] of Object.entries(meanings))
+        description.push(rpcs.field({ direction: rpcs[direction], field, meaning }));
       top += message.height + GAP;
     }
   }

@@ -1,6 +1,6 @@
 // Availability by the size of the cluster: some random moments, and below them the exact share for each size.
 
-import { fill } from '../fill.js';
+import { experimentTexts } from '../texts/experiments.js';
 import { box, dot, formatShare, label, rowLabel } from './marks.js';
 import { SIZES, outageScenario } from './setups.js';
 
@@ -43,11 +43,11 @@ function drawMoments(size, share) {
 /**
  * @param {string[]} results the outcomes for each size
  * @param {number[]} positions
- * @param {Record<string, string>} texts
  * @param {string} tag
  * @returns {import('./marks.js').Shown}
  */
-export function showClusterSize(results, [sizeAt, shareAt], texts, tag) {
+export function showClusterSize(results, [sizeAt, shareAt], tag) {
+  const texts = experimentTexts(tag).clusterSize;
   const size = SIZES[sizeAt];
   const share = DOWN_SHARES[shareAt];
   const servers = SIZES.slice(0, size);
@@ -60,7 +60,7 @@ export function showClusterSize(results, [sizeAt, shareAt], texts, tag) {
   const yOf = (/** @type {number} */ server) => SERVERS_TOP + (server - 1) * height;
   const writes = SERVERS_TOP + SERVERS_HEIGHT + 12;
   const marks = [
-    label('strong', 0, 8, fill(texts.moments, { count: MOMENTS })),
+    label('strong', 0, 8, texts.moments({ count: MOMENTS })),
     ...servers.map((server) => rowLabel(yOf(server + 0.5) - 1, `n${server}`)),
     rowLabel(writes, 'x=1'),
     ...moments.flatMap((down, at) => [
@@ -83,13 +83,13 @@ export function showClusterSize(results, [sizeAt, shareAt], texts, tag) {
       ];
     }),
   ];
-  const comparison = size === 1 ? '' : ` ${size % 2 === 0 ? texts.even : texts.odd}`;
+  const parity = size % 2 === 0 ? 'even' : 'odd';
   const smaller = size - (size % 2 === 0 ? 1 : 2);
   const numbers = { size, needed: (size >> 1) + 1, share: words[sizeAt], smaller, other: words[smaller - 1] };
   return {
     marks,
     values: [String(size), formatShare(share, tag)],
-    result: fill(texts.result + comparison, numbers),
+    result: texts.result({ ...numbers, parity: size === 1 ? 'single' : parity }),
     scenario: outageScenario(
       size,
       moments.reduce((worst, down) => (countDown(down) > countDown(worst) ? down : worst)),

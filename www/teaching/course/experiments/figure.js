@@ -6,10 +6,10 @@ import { experiments } from './list.js';
 /**
  * @param {HTMLElement} figure
  * @param {unknown} results
- * @param {Record<string, string>} texts
+ * @param {string} tag of the lesson's language
  * @param {string} formatLine goes before the scenario in the link
  */
-export function connectSliders(figure, results, texts, formatLine) {
+export function connectSliders(figure, results, tag, formatLine) {
   const show = experiments[figure.dataset.experiment ?? ''];
   const sliders = [...figure.querySelectorAll('input')];
   const [picture, result] = figure.querySelectorAll('.picture, .outcome');
@@ -17,7 +17,7 @@ export function connectSliders(figure, results, texts, formatLine) {
   let latest = '';
   const draw = async () => {
     const positions = sliders.map((slider) => slider.valueAsNumber);
-    const shown = show(results, positions, texts, document.documentElement.lang);
+    const shown = show(results, positions, tag);
     picture.innerHTML = shown.marks.join('');
     // A screen reader would repeat an unchanged sentence.
     if (result.textContent !== shown.result) result.textContent = shown.result;

@@ -1,6 +1,6 @@
 // The time to commit a write: the messages of one run from left to right, and below them a dot for each run.
 
-import { fill } from '../fill.js';
+import { experimentTexts } from '../texts/experiments.js';
 import { dot, formatTime, label, line, rowLabel } from './marks.js';
 import { FOLLOWERS, SLOW_COUNTS, SLOW_LATENCIES, isSlow, writeScenario } from './setups.js';
 
@@ -32,10 +32,10 @@ const yOf = (/** @type {number} */ server) => LEADER_Y + (server - 1) * LANE_HEI
  * The axis of time, and a lane for each server.
  *
  * @param {number} slowCount
- * @param {Record<string, string>} texts
  * @param {string} tag of a language
  */
-function drawBackground(slowCount, texts, tag) {
+function drawBackground(slowCount, tag) {
+  const texts = experimentTexts(tag).latency;
   const marks = [];
   for (const ms of TICKS) {
     const x = xOf(ms);
@@ -74,10 +74,10 @@ function drawRoundTrip(follower, [storedAt, answeredAt], committedAt) {
  * The texts at the line of the commit and at the dots of the runs, on the side that has room.
  *
  * @param {number[]} times
- * @param {Record<string, string>} texts
  * @param {string} tag of a language
  */
-function drawCommitLabels(times, texts, tag) {
+function drawCommitLabels(times, tag) {
+  const texts = experimentTexts(tag).latency;
   const x = xOf(times[0]);
   const isOnRight = x < 50;
   const side = isOnRight ? '' : 'before';
@@ -85,8 +85,8 @@ function drawCommitLabels(times, texts, tag) {
   // Latencies vary by a tenth (see `writeScenario`), and so do the dots, which this text must clear.
   const edgeOfDots = x * (1 + direction / 10);
   return [
-    label(`strong ${side}`, x, 8, fill(texts.committed, { time: formatTime(times[0], tag) }), -12 * direction),
-    label(side, edgeOfDots, RUNS_Y + 17, fill(texts.runs, { runs: times.length }), 10 * direction),
+    label(`strong ${side}`, x, 8, texts.committed({ time: formatTime(times[0], tag) }), -12 * direction),
+    label(side, edgeOfDots, RUNS_Y + 17, texts.runs({ runs: times.length }), 10 * direction),
   ];
 }
 
@@ -94,38 +94,37 @@ function drawCommitLabels(times, texts, tag) {
  * Whether the commit had to wait for a slow follower. The leader needs two of its four followers.
  *
  * @param {number} slowCount
- * @param {Record<string, string>} texts
  */
-function conclusion(slowCount, texts) {
-  if (slowCount === 0) return texts.noneSlow;
-  return slowCount > 2 ? texts.needed : texts.notNeeded;
+function roleOfSlow(slowCount) {
+  if (slowCount === 0) return 'none';
+  return slowCount > 2 ? 'needed' : 'spare';
 }
 
 /**
  * @param {Writes[][]} results by the number of slow followers, and by their latency
  * @param {number[]} positions of the two sliders
- * @param {Record<string, string>} texts
  * @param {string} tag of a language
  * @returns {import('./marks.js').Shown}
  */
-export function showLatency(results, [countAt, latencyAt], texts, tag) {
+export function showLatency(results, [countAt, latencyAt], tag) {
+  const texts = experimentTexts(tag).latency;
   const slowCount = SLOW_COUNTS[countAt];
   const latency = SLOW_LATENCIES[latencyAt];
   const { times, trips } = results[countAt][latencyAt];
   // The lanes show the first run, which has the seed 1.
   const [committedAt] = times;
   const marks = [
-    ...drawBackground(slowCount, texts, tag),
+    ...drawBackground(slowCount, tag),
     line('commit', xOf(committedAt), LEADER_Y - 14, xOf(committedAt), BOTTOM),
     ...trips.flatMap((trip, i) => drawRoundTrip(FOLLOWERS[i], trip, committedAt)),
-    ...drawCommitLabels(times, texts, tag),
+    ...drawCommitLabels(times, tag),
     ...times.map((ms, run) => dot('done run', xOf(ms), RUNS_Y + run * RUN_SPACING, 2.6)),
   ];
   const range = { least: Math.round(Math.min(...times)), most: Math.round(Math.max(...times)) };
   return {
     marks,
-    values: [fill(texts.count, { count: slowCount }), formatTime(latency, tag)],
-    result: fill(`${texts.result} ${conclusion(slowCount, texts)}`, range),
+    values: [texts.count({ count: slowCount }), formatTime(latency, tag)],
+    result: texts.result({ ...range, slow: roleOfSlow(slowCount) }),
     scenario: writeScenario(slowCount, latency, 1),
   };
 }

@@ -1,6 +1,6 @@
 // The time without a leader, as in Figure 16 of the paper: a row for each run, the fastest at the bottom.
 
-import { fill } from '../fill.js';
+import { experimentTexts } from '../texts/experiments.js';
 import { dot, formatShare, formatTime, label, line, rowLabel } from './marks.js';
 import { crashScenario } from './setups.js';
 
@@ -105,18 +105,19 @@ function drawPaths(axis, results, { times, outcomes }) {
 
 /**
  * @param {import('./setups.js').TimeoutSetup} setup
+ * @param {'timeouts' | 'shortTimeouts'} key of its texts
  * @param {Elections[]} results one for each range
  * @param {number[]} positions of the sliders: the only one chooses a range
- * @param {Record<string, string>} texts
  * @param {string} tag of a language
  * @returns {import('./marks.js').Shown}
  */
-export function showTimeouts({ ranges, axis }, results, [rangeAt], texts, tag) {
+export function showTimeouts({ ranges, axis }, key, results, [rangeAt], tag) {
+  const texts = experimentTexts(tag);
   const { times, outcomes, seed } = results[rangeAt];
   const runs = times.length;
   const kinds = [...outcomes].map((digit) => KINDS[Number(digit)]);
   const marks = [
-    ...drawGrid(axis, runs, texts.axis, tag),
+    ...drawGrid(axis, runs, texts.elections.axis, tag),
     ...drawPaths(axis, results, results[rangeAt]),
     ...times.map((ms, row) => dot(kinds[row], xOf(axis, ms), yOf(row + 1, runs), 2.6)),
   ];
@@ -124,8 +125,7 @@ export function showTimeouts({ ranges, axis }, results, [rangeAt], texts, tag) {
   // The runs whose first election failed, and among them those that found no leader at all.
   const failed = kinds.filter((kind) => kind !== 'first').length;
   const never = kinds.filter((kind) => kind === 'never').length;
-  const ending = never > 0 ? texts.some : texts.all;
-  const template = never === runs ? texts.none : `${texts.failed} ${ending}`;
+  const sentence = never === runs ? texts.elections.none : texts[key].result;
   const median = times[runs / 2 - 1];
   const durations = {
     limit: formatTime(axis[axis.length - 1], tag),
@@ -135,7 +135,7 @@ export function showTimeouts({ ranges, axis }, results, [rangeAt], texts, tag) {
   return {
     marks,
     values: [`${ranges[rangeAt].join('–')}\u00a0ms`],
-    result: fill(template, { runs, failed, never, ...durations }),
+    result: sentence({ runs, failed, never, ...durations }),
     scenario: crashScenario(ranges[rangeAt], seed, median + 1),
   };
 }

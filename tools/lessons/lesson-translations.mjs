@@ -1,0 +1,54 @@
+// What a translator does with the files of the lessons: see their status, start one, and mark it as current.
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { TRANSLATED_FIELD, movedToEdition, pairLessons } from './lesson-files.mjs';
+
+/**
+ * Readers get a lesson in English unless it is current.
+ *
+ * @typedef {object} LessonStatus
+ * @property {string} name `election`
+ * @property {'current' | 'stale' | 'missing'} status
+ * @property {string} path of the translation, also if it is missing
+ * @property {string} originalPath
+ * @property {string} checksum of the English lesson, which a current translation has after `translates:`
+ */
+
+/**
+ * @param {string} tag of a translation
+ * @param {string} [root] the folder of the English lessons
+ * @returns {Promise<LessonStatus[]>}
+ */
+export async function lessonStatuses(tag, root) {
+  const pairs = await pairLessons(tag, root);
+  return pairs.map(({ original, status, path, checksum }) => ({
+    name: original.name,
+    status,
+    path,
+    originalPath: original.file,
+    checksum,
+  }));
+}
+
+/**
+ * Copies the English of a missing lesson. The copy has no checksum, so it counts as stale until it is marked.
+ *
+ * @param {LessonStatus} lesson
+ * @param {string} tag
+ */
+export async function startLesson({ path, originalPath }, tag) {
+  const [, head, ...text] = (await readFile(originalPath, 'utf8')).split(/^---\n/m);
+  const fields = head.split(/^(?=\w)/m).filter((field) => TRANSLATED_FIELD.test(field.split(':')[0]));
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(path, ['', fields.join(''), movedToEdition(text.join('---\n'), tag)].join('---\n'), { flag: 'wx' });
+}
+
+/**
+ * Records that a translation says what the English lesson says now.
+ *
+ * @param {LessonStatus} lesson
+ */
+export async function markCurrent({ path, checksum }) {
+  const source = await readFile(path, 'utf8');
+  await writeFile(path, source.replace(/^translates:.*\n/m, '').replace(/^---\n/, `---\ntranslates: ${checksum}\n`));
+}
