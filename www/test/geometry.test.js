@@ -58,7 +58,7 @@ const facesWithMuchText = (voters) => {
 
 /** The extents of texts and marks below a node. */
 function extentsBelow(disc, face, isDense) {
-  const parts = drawNode(face, disc, isDense).filter(([, { class: name }]) =>
+  const parts = drawNode(face, disc, isDense, 'en').filter(([, { class: name }]) =>
     /^(role|needs|yes|no|open)/.test(String(name)),
   );
   return parts.flatMap(([tag, at, text]) => {
@@ -75,9 +75,9 @@ function extentsBelow(disc, face, isDense) {
 
 test('if name and role do not fit, the name is shown', () => {
   const face = { ...facesWithMuchText(['n9'])[0], votedFor: '', role: 'leader 1 seeking', name: 'leader 1' };
-  const narrow = drawNode(face, { r: 40, textWidth: 80 }, true);
+  const narrow = drawNode(face, { r: 40, textWidth: 80 }, true, 'en');
   assert.equal(narrow.find(([, { class: name }]) => name === 'role')?.[2], 'leader 1');
-  assert.equal(drawNode(face, { r: 58, textWidth: 280 }, false).at(-1)?.[2], 'leader 1 seeking');
+  assert.equal(drawNode(face, { r: 58, textWidth: 280 }, false, 'en').at(-1)?.[2], 'leader 1 seeking');
 });
 
 for (const viewport of Object.values(VIEWPORTS)) {

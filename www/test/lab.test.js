@@ -5,12 +5,13 @@ import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { offerForBlockedChange } from '../views/lab/model/blocked-change.js';
 import { sizesBeside, spareLeaders } from '../views/lab/model/compared-sizes.js';
 import { counterpartStep } from '../views/lab/model/counterparts.js';
 import { handOverToClock } from '../views/lab/model/hand-over.js';
 import { pictureOf } from '../views/lab/model/picture.js';
-import { NO_LEADER, addServer, removeServer } from '../views/lab/model/resize-cluster.js';
+import { addServer, removeServer } from '../views/lab/model/resize-cluster.js';
 import * as summaries from '../views/lab/model/summaries.js';
 import { findLeader } from '../core/model/selectors.js';
 import { wasm } from './packages.js';
@@ -59,7 +60,7 @@ test('one action adds or removes a server, and one Undo reverts it', () => {
   for (let attempt = 0; attempt < 2; attempt++) assert.match(addServer(app), /under way/);
   assert.equal(session.view.nodes.length, 6, 'refused attempts share one new server');
   app.tryApply('crash n5');
-  assert.equal(addServer(app), NO_LEADER);
+  assert.equal(addServer(app), 'There is no leader, and only a leader can change the membership.');
 });
 
 /** n5 leads, and has no entry of its own term. */
@@ -116,10 +117,11 @@ test('a write starts the clock that has taken over from a still stage, unless th
 
 test('a folded section says what has changed in it', () => {
   const session = start();
-  const read = () => ['servers', 'network', 'options', 'members', 'bugs'].map((name) => summaries[name](session));
+  const app = { session, language: ENGLISH };
+  const read = () => ['servers', 'network', 'options', 'members', 'bugs'].map((name) => summaries[name](app));
   assert.deepEqual(read(), ['n5 leads', '10ms..20ms', 'defaults', '5 voters', 'none']);
-  assert.match(summaries.guarantees(session), /^✓ all \d+ hold$/);
-  assert.equal(summaries.logs(session), 'up to index 1');
+  assert.match(summaries.guarantees(app), /^✓ all \d+ hold$/);
+  assert.equal(summaries.logs(app), 'up to index 1');
   for (const step of ['crash n5', 'partition n1 n2 | n3 n4 n5', 'set pre_vote true', 'set bug half_quorum']) {
     assert.equal(session.apply(step), undefined);
   }
@@ -137,7 +139,7 @@ test('a fault hits the server with the same role in a compared cluster', () => {
     start(name),
   );
   const carry = (step, other, stopped = []) =>
-    Object.values(counterpartStep(step, raft.view, other.view, new Map(stopped)))[0];
+    Object.values(counterpartStep(step, raft.view, other.view, new Map(stopped), 'en'))[0];
   assert.equal(carry('crash n5', paxos), 'crash n4');
   assert.equal(carry('isolate n5', single), 'isolate n1');
   assert.equal(single.apply('isolate n1'), undefined);
@@ -166,7 +168,7 @@ test('compared clusters answer a write after as many crashes of their leaders as
       const other = startBeside(raft, protocol);
       for (let count = 1; count <= crashes; count += 1) {
         const step = `crash ${findLeader(raft.view).id}`;
-        const carried = counterpartStep(step, raft.view, other.view, new Map()).step;
+        const carried = counterpartStep(step, raft.view, other.view, new Map(), 'en').step;
         assert.equal(carried, `crash ${findLeader(other.view).id}`);
         for (const [session, crash] of [
           [raft, step],
@@ -196,7 +198,7 @@ test('a comparison that begins with Multi-Paxos gives it a spare leader, and Raf
 test('a partition leaves each compared leader with as many voters', () => {
   const raft = start('raft');
   const paxos = startBeside(raft, 'multi_paxos');
-  const carry = (step, own, other) => counterpartStep(step, own.view, other.view, new Map()).step;
+  const carry = (step, own, other) => counterpartStep(step, own.view, other.view, new Map(), 'en').step;
   assert.equal(carry('partition n4 n5 | n1 n2 n3', raft, paxos), 'partition n4 n5 n6 | n1 n2 n3 n7 n8');
   assert.equal(carry('partition n3 n4 n5 | n1 n2', raft, paxos), 'partition n3 n4 n5 n6 n7 n8 | n1 n2');
   assert.equal(carry('partition n1 n2 n6 | n3 n4 n5 n7 n8', paxos, raft), 'partition n1 n5 | n3 n4 n2');
@@ -207,5 +209,8 @@ test('a fault of a follower never hits a compared server that has stopped with a
   const viewstamped = startBeside(raft, 'viewstamped');
   raft.apply('crash n5');
   viewstamped.apply('crash n1');
-  assert.equal(counterpartStep('crash n1', raft.view, viewstamped.view, new Map([['n5', 'n1']])).step, 'crash n5');
+  assert.equal(
+    counterpartStep('crash n1', raft.view, viewstamped.view, new Map([['n5', 'n1']]), 'en').step,
+    'crash n5',
+  );
 });

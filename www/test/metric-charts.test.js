@@ -63,7 +63,7 @@ test('there is no rate at the start, and one after the first sample', () => {
 });
 
 test('each chart has a summary and a value for each point', () => {
-  const charts = buildCharts(createMetrics(), vocabulary);
+  const charts = buildCharts(createMetrics(), vocabulary, 'en');
   const summaries = Object.fromEntries(charts.map(({ id, summary }) => [id, summary]));
   assert.match(summaries.messages, /n1 .*200/);
   assert.match(summaries.commits, /index 3/);
@@ -72,7 +72,7 @@ test('each chart has a summary and a value for each point', () => {
 });
 
 test('a protocol without elections has no chart of them', () => {
-  const ids = buildCharts(createMetrics(), { ...vocabulary, lead_attempts: '' }).map(({ id }) => id);
+  const ids = buildCharts(createMetrics(), { ...vocabulary, lead_attempts: '' }, 'en').map(({ id }) => id);
   assert.ok(!ids.includes('attempts') && ids.includes('messages'));
 });
 
@@ -83,7 +83,7 @@ test('a histogram has a bar for each bucket', () => {
     { from: 24_576, to: 28_671, count: 1 },
   ];
   const commit = { count: 3, median: 20_479, p99: 25_000, longest: 25_000, buckets };
-  const chart = buildCharts({ ...createMetrics(), commit }, vocabulary).find(({ id }) => id === 'commit');
+  const chart = buildCharts({ ...createMetrics(), commit }, vocabulary, 'en').find(({ id }) => id === 'commit');
   assert.ok(chart);
   assert.deepEqual(
     [chart.bars, chart.lines[0].ys],
@@ -93,13 +93,13 @@ test('a histogram has a bar for each bucket', () => {
     ],
   );
   assert.equal(chart.summary, '3 measurements: median 20.5 ms, 99% within 25 ms, longest 25 ms.');
-  assert.match(describeDistribution({ ...commit, count: 1 }, ''), /^1 measurement:/);
-  assert.equal(describePoint(chart, 0), '16.4 ms or more: 2.');
+  assert.match(describeDistribution({ ...commit, count: 1 }, '', 'en'), /^1 measurement:/);
+  assert.equal(describePoint(chart, 0, 'en'), '16.4 ms or more: 2.');
 });
 
 test('a point has the value of each node with its unit', () => {
-  const [messages] = buildCharts(createMetrics(), vocabulary);
-  assert.equal(describePoint(messages, 1), '375 ms: n1 200, n2 8 messages/s.');
+  const [messages] = buildCharts(createMetrics(), vocabulary, 'en');
+  assert.equal(describePoint(messages, 1, 'en'), '375 ms: n1 200, n2 8 messages/s.');
 });
 
 test('a leadership without an end continues until now', () => {
@@ -111,7 +111,7 @@ test('a leadership without an end continues until now', () => {
   const metrics = createMetrics();
   metrics.nodes[0].totals.led = 200_000;
   metrics.nodes[1].totals.led = 100_000;
-  const { rows, summary } = layoutLeaderships({ ...metrics, leader_periods: periods }, view(), 1_000_000);
+  const { rows, summary } = layoutLeaderships({ ...metrics, leader_periods: periods }, view(), 1_000_000, 'en');
   assert.deepEqual(
     rows.map(({ id, share, spans }) => [id, share, ...spans.map(({ from, to }) => [from, to])]),
     [
@@ -120,9 +120,12 @@ test('a leadership without an end continues until now', () => {
     ],
   );
   assert.equal(summary, 'n2 has led for 100 ms.');
-  assert.equal(layoutLeaderships(createMetrics(), view(), 1_000_000).summary, 'No server leads.');
+  assert.equal(layoutLeaderships(createMetrics(), view(), 1_000_000, 'en').summary, 'No server leads.');
 });
 
 test('numbers have few digits', () => {
-  assert.deepEqual([0.44, 9.96, 12.3, 1_250].map(roundNumber), ['0.4', '10', '12', '1,250']);
+  assert.deepEqual(
+    [0.44, 9.96, 12.3, 1_250].map((number) => roundNumber(number, 'en')),
+    ['0.4', '10', '12', '1,250'],
+  );
 });

@@ -9,7 +9,7 @@ import { paxosVocabulary, samples, vocabulary } from './sample-views.js';
  * @param {any} words
  */
 const possibleSteps = (id, view, words) =>
-  recoveryActions(id, view, words).flatMap(({ step, disabledReason }) => (disabledReason ? [] : step));
+  recoveryActions(id, view, words, 'en').flatMap(({ step, disabledReason }) => (disabledReason ? [] : step));
 
 test('restoring and wiping a disk need a crashed node', () => {
   const { quiet, faulty } = samples;
@@ -19,7 +19,9 @@ test('restoring and wiping a disk need a crashed node', () => {
     'tell n1 force-new-cluster',
   ]);
   assert.deepEqual(possibleSteps('n2', faulty, vocabulary), ['backup n2', 'restore n2', 'wipe n2']);
-  const wipe = recoveryActions('n1', quiet, /** @type {any} */ (vocabulary)).find(({ step }) => step === 'wipe n1');
+  const wipe = recoveryActions('n1', quiet, /** @type {any} */ (vocabulary), 'en').find(
+    ({ step }) => step === 'wipe n1',
+  );
   assert.equal(wipe?.disabledReason, 'n1 is running, crash it first');
 });
 

@@ -14,7 +14,7 @@ import { client, message, node, paxosVocabulary, samples, view, vocabulary } fro
  * @param {any} [options]
  */
 const sceneOf = (shown, options) =>
-  buildScene(shown, { viewport: VIEWPORTS.wide, vocabulary: /** @type {any} */ (vocabulary), ...options });
+  buildScene(shown, { viewport: VIEWPORTS.wide, tag: 'en', vocabulary: /** @type {any} */ (vocabulary), ...options });
 /**
  * @param {Figure[]} figures
  * @param {string} name

@@ -150,14 +150,14 @@ test('rare marks are above frequent ones, and win a click', () => {
 });
 
 test('a mark for several events has their number', () => {
-  assert.match(markTitle(keyEvent(1200, 'leader'), 5 * S), /leader at 1\.20 s$/);
-  assert.equal(markTitle(keyEvent(3400, 'commit', 1200), 5 * S), '1,200 commits near 3.40 s');
-  assert.match(markTitle(keyEvent(100, 'network', 2), 5 * S), /^2 .* near 0\.10 s$/);
+  assert.match(markTitle(keyEvent(1200, 'leader'), 5 * S, 'en'), /leader at 1\.20 s$/);
+  assert.equal(markTitle(keyEvent(3400, 'commit', 1200), 5 * S, 'en'), '1,200 commits near 3.40 s');
+  assert.match(markTitle(keyEvent(100, 'network', 2), 5 * S, 'en'), /^2 .* near 0\.10 s$/);
 });
 
 test('screen readers read time, epoch and mark', () => {
   const describe = (/** @type {number} */ ms, isLive = false, mark = '') =>
-    describePosition(data, ms * MS, 5 * S, 'term', isLive, mark);
+    describePosition(data, ms * MS, 5 * S, 'term', isLive, mark, 'en');
   assert.equal(describe(3400, true), '3.40 s of 3.40 s, term 9');
   assert.equal(describe(1000), '1.00 s of 3.40 s, term 3, in the past');
   assert.equal(describe(100), '0.10 s of 3.40 s, in the past');

@@ -112,16 +112,17 @@ export function effectPositions(requests, order, end) {
  * @param {LinearizabilityReport} history
  * @param {KeyReport} report
  * @param {number} [from] the first request on the page, of those for this key
+ * @param {string} [tag] of a language
  * @returns {RequestChart & { moments: Moments }}
  */
-export function layoutRequests({ requests }, report, from = 0) {
+export function layoutRequests({ requests }, report, from = 0, tag = 'en') {
   const numbers = new Map(report.order.map((index, at) => [index, at + 1]));
   const shown = report.requests.slice(from, from + PAGE_SIZE);
   const usualKind = report.verdict === 'linearizable' ? 'ordered' : 'plain';
   const { events, xs, ...chart } = layoutBars(requests, shown, report.order, (index) => ({
     kind: report.conflict.includes(index) ? 'contradiction' : usualKind,
-    label: `${requests[index].text} → ${shortAnswer(requests[index])}`,
-    description: describeRequest(requests[index], numbers.get(index), report),
+    label: `${requests[index].text} → ${shortAnswer(requests[index], tag)}`,
+    description: describeRequest(requests[index], numbers.get(index), report, tag),
     number: numbers.get(index),
   }));
   const { moments, times } = layoutTimes(requests, events, xs);

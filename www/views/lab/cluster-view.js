@@ -4,6 +4,7 @@
 // ten times a second.
 
 import { headingOf, menuOf } from '../../core/session/menus.js';
+import { withTexts } from '../../core/texts/catalogs.js';
 import { focusedElement } from '../../core/widgets/focus.js';
 import { closeMenu, isMenuOpen, openMenu } from '../../core/widgets/menu.js';
 import { isLargeText } from '../../core/widgets/theme.js';
@@ -68,6 +69,7 @@ export class ClusterView {
     this.#ring = new Ring(
       add('ring-host'),
       { onSelect: (thing) => app.select(thing), onMenu: (thing, at) => this.#openThingMenu(thing, at) },
+      app.language.tag,
       app.signal,
     );
     app.addPanel('ring', ({ node }) => this.#ring.focusNode(node));
@@ -160,7 +162,7 @@ export class ClusterView {
    */
   async #openThingMenu(thing, at) {
     const app = this.#app;
-    const { title, facts } = headingOf(app.session, thing);
+    const { title, facts } = headingOf(app.session, thing, app.language.tag);
     const action = await this.#openPausedMenu(at, title, menuOf(app, thing), facts);
     if (action) app.runAction(thing, action);
   }
@@ -174,8 +176,8 @@ export class ClusterView {
   async #openRecoveryMenu(thing, place) {
     const app = this.#app;
     const { left, top } = (focusedElement() ?? this.#menuHost).getBoundingClientRect();
-    const { recoveryActions } = await import('./model/recovery-actions.js');
-    const actions = recoveryActions(thing.id, app.session.view, app.session.vocabulary);
+    const { recoveryActions } = await import('./model/recovery-actions.js').then(withTexts);
+    const actions = recoveryActions(thing.id, app.session.view, app.session.vocabulary, app.language.tag);
     const action = await this.#openPausedMenu({ x: left, y: top }, thing.id, actions);
     if (action?.step) app.apply(place, action.step);
   }

@@ -6,12 +6,14 @@ import { html, render } from 'lit-html';
 import { App } from '../../core/session/app.js';
 import { Session } from '../../core/session/session.js';
 import { ClusterView } from './cluster-view.js';
-import { formatCount } from '../../core/model/format.js';
+import { joinItems } from '../../core/model/punctuation.js';
 import { keptSettings } from '../../core/model/selectors.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { comparedApps } from './model/compared-apps.js';
 import { sizesBeside, spareLeaders } from './model/compared-sizes.js';
 import { counterpartStep } from './model/counterparts.js';
+import { vocabularyOf } from './model/local-words.js';
+import { labTexts } from './texts/lab.js';
 
 /** @typedef {{ app: App, session: Session, view: ClusterView, title: HTMLElement, element: HTMLElement }} Column */
 
@@ -74,8 +76,8 @@ export class Comparison {
       this.#rebuild();
     }
     if (this.#app.compared.length === 0) return;
-    renderTitle(this.#title, session);
-    for (const column of this.#columns) renderTitle(column.title, column.session);
+    renderTitle(this.#title, this.#app);
+    for (const column of this.#columns) renderTitle(column.title, column.app);
   }
 
   #removeColumns() {
@@ -98,7 +100,7 @@ export class Comparison {
     this.#removeColumns();
     if (session.scenario.lines.length > 0 && this.#app.compared.length > 0) {
       this.#app.compared = [];
-      this.#app.setFeedback('caption', 'A story is for one protocol, so the comparison has ended.');
+      this.#app.setFeedback('caption', labTexts(this.#app.language.tag).comparison.ended);
     }
     this.#app.compared = this.#app.compared.filter((name) => name !== session.vocabulary.protocol);
     if (this.#app.compared.length === 0) return;
@@ -115,12 +117,10 @@ export class Comparison {
    * @returns {(session: Session) => string | undefined}
    */
   #planStep(step, own) {
-    const plans = new Map(
-      [this.#app, ...this.#columns].map(({ session }) => [
-        session,
-        session === own ? { step } : counterpartStep(step, own.view, session.view, this.#stoppedWith(own, session)),
-      ]),
-    );
+    const { tag } = this.#app.language;
+    const planFor = (/** @type {Session} */ session) =>
+      session === own ? { step } : counterpartStep(step, own.view, session.view, this.#stoppedWith(own, session), tag);
+    const plans = new Map([this.#app, ...this.#columns].map(({ session }) => [session, planFor(session)]));
     /** @type {Map<Session, string>} */
     const stopped = new Map();
     if (/^(crash|tear|pause) /.test(step)) this.#stopped.push(stopped);
@@ -156,13 +156,14 @@ export class Comparison {
     const sizes = { ...(card && sizesBeside(card, session)), num_clients: clients.length };
     const other = new Session(session.wasm, { protocol, seed, ...keptSettings(session), ...sizes });
     const app = new App(other, player);
+    app.language = this.#app.language;
     // The panels render with the first cluster.
     app.subscribe(() => this.#app.update());
     player.addSession(other, (error) => app.setFeedback('caption', error));
     const element = document.createElement('div');
     element.className = 'column';
     element.setAttribute('role', 'group');
-    element.setAttribute('aria-label', other.vocabulary.title);
+    element.setAttribute('aria-label', vocabularyOf(app).title);
     const title = Object.assign(document.createElement('p'), { className: 'column-title' });
     element.append(title);
     this.#rings.append(element);
@@ -172,13 +173,13 @@ export class Comparison {
 
 /**
  * @param {HTMLElement} host
- * @param {Session} session
+ * @param {App} app
  */
-function renderTitle(host, { vocabulary, view }) {
+function renderTitle(host, app) {
+  const { view } = app.session;
+  const { tag } = app.language;
+  const { summary } = labTexts(tag);
   const answers = view.clients.reduce((sum, client) => sum + client.answered, 0);
-  render(
-    html`<strong>${vocabulary.title}</strong>
-      <span class="muted">${formatCount(answers, 'answer')}, ${formatCount(view.steps, 'event')}</span>`,
-    host,
-  );
+  const counts = [summary.answers({ count: answers }), summary.events({ count: view.steps })];
+  render(html`<strong>${vocabularyOf(app).title}</strong> <span class="muted">${joinItems(counts, tag)}</span>`, host);
 }

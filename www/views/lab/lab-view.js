@@ -3,11 +3,12 @@
 
 import { html, nothing, render } from 'lit-html';
 import { errorMessage } from '../../core/model/errors.js';
+import { withTexts } from '../../core/texts/catalogs.js';
 import { withCode } from '../../core/widgets/code.js';
 import { ClusterView } from './cluster-view.js';
 import { Comparison } from './compare.js';
+import { feedbackAt } from './model/feedback.js';
 import { handOverToClock, handOverToStage } from './model/hand-over.js';
-import { PICTURES } from './model/picture.js';
 import { watchSeenEnd } from './model/seen-end.js';
 import { Bar } from './panels/bar.js';
 import { BlockedChangeNotice } from './panels/blocked-change.js';
@@ -15,6 +16,7 @@ import { SECTIONS } from './panels/index.js';
 import { Section } from './panels/section.js';
 import { describeRefusal } from './panels/store.js';
 import { Tabs } from './panels/tabs.js';
+import { labTexts } from './texts/lab.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
 /** @typedef {import('./model/picture.js').Picture} Picture */
@@ -65,13 +67,13 @@ export class LabView {
     const { panels, areNamed, menuHost, page } = options;
     this.#app = app;
     this.#options = options;
-    Object.assign(this.element, { className: 'lab', lang: 'en', hidden: true });
-    render(skeleton(page === undefined), this.element);
+    Object.assign(this.element, { className: 'lab', hidden: true });
+    render(skeleton(page === undefined, this.#texts), this.element);
     parent.append(this.element);
     this.#sections = SECTIONS.filter(({ id, panel = id }) => panels.includes(panel)).map(
       (info) => new Section(info, app, areNamed || info.isOpen === true, page?.stage),
     );
-    this.tabs = new Tabs(this.#find('side'), this.#sections, app.id, () => app.update());
+    this.tabs = new Tabs(this.#find('side'), this.#sections, app);
     this.#bar = new Bar(this.#find('lab-bar'), app, panels.includes('timeline'), page?.menu ?? (() => []));
     this.#cluster = new ClusterView(app, this.#find('column'), menuHost, {
       isStageMoving: () => page !== undefined && page.stage.isVisible && page.stage.playback.isRunning,
@@ -82,7 +84,11 @@ export class LabView {
     this.#comparison = new Comparison(this.#find('rings'), menuHost, app);
     this.#blockedChange = new BlockedChangeNotice(app);
     app.session.onLongRun = (run) => {
-      const show = () => app.load(async () => (await import('./progress.js')).showProgress(menuHost, run));
+      const show = () =>
+        app.load(async () => {
+          const { showProgress } = await import('./progress.js').then(withTexts);
+          showProgress(menuHost, run, app.language.tag);
+        });
       if (app.inputs.isBlocked) setTimeout(show, STEP_PROGRESS_DELAY);
       else show();
     };
@@ -90,6 +96,10 @@ export class LabView {
     const preload = () => this.#sections.forEach(({ info }) => info.loadsEarly && info.load().catch(() => {}));
     this.#cluster.firstFrame.then(preload);
     if (page) watchSeenEnd(app.session, page.stage);
+  }
+
+  get #texts() {
+    return labTexts(this.#app.language.tag);
   }
 
   /** @param {string} className */
@@ -182,10 +192,12 @@ export class LabView {
     this.tabs.render();
     if (this.picture !== 'diagram') return;
     const host = this.#find('diagram-host');
-    this.#diagram ??= import('./panels/diagram.js').then(({ DiagramPanel }) => new DiagramPanel(host, this.#app));
+    this.#diagram ??= import('./panels/diagram.js')
+      .then(withTexts)
+      .then(({ DiagramPanel }) => new DiagramPanel(host, this.#app));
     this.#diagram.then(
       (diagram) => diagram.render(),
-      (error) => (host.textContent = `The diagram could not be loaded: ${errorMessage(error)}.`),
+      (error) => (host.textContent = this.#texts.diagramFailed({ error: errorMessage(error) })),
     );
   }
 
@@ -214,13 +226,13 @@ export class LabView {
         ?disabled=${isComparing && picture === 'columns'}
         @click=${() => this.choosePicture(picture)}
       >
-        ${PICTURES[picture]}
+        ${this.#texts.pictures[picture]}
       </button>`;
     render(
-      html`<div class="pictures" role="group" aria-label="Picture" ?hidden=${pictures.length === 0}>
+      html`<div class="pictures" role="group" aria-label=${this.#texts.picture} ?hidden=${pictures.length === 0}>
           ${pictures.map(button)}
         </div>
-        <p class="error" role="alert">${withCode(app.feedback('header'))}</p>
+        <p class="error" role="alert">${withCode(feedbackAt(app, 'header'))}</p>
         <p class="refusal" aria-live="polite">${page && describeRefusal(app)}</p>
         ${this.#blockedChange.element}`,
       this.#find('lab-top'),
@@ -240,15 +252,16 @@ export class LabView {
 /**
  * @param {boolean} keepsFocus whether the groups can take it, so that shortcuts reach an element after a click on empty
  *   space
+ * @param {{ cluster: string, side: string }} labels
  */
-function skeleton(keepsFocus) {
+function skeleton(keepsFocus, labels) {
   const tabIndex = keepsFocus ? -1 : nothing;
-  return html`<div class="cluster" role="group" tabindex=${tabIndex} aria-label="The cluster">
+  return html`<div class="cluster" role="group" tabindex=${tabIndex} aria-label=${labels.cluster}>
       <div class="lab-top"></div>
       <div class="rings">
         <div class="column"><div class="diagram-host"></div></div>
       </div>
       <div class="lab-bar"></div>
     </div>
-    <div class="side" role="group" tabindex=${tabIndex} aria-label="More about the cluster"></div>`;
+    <div class="side" role="group" tabindex=${tabIndex} aria-label=${labels.side}></div>`;
 }

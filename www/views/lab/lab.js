@@ -1,5 +1,6 @@
 // The Lab as a view of the page: it opens as the address says, and keeps picture, tab and compared protocols there.
 
+import { joinSentences } from '../../core/model/punctuation.js';
 import { parseOptions } from '../../core/session/url-options.js';
 import { replaceOptions } from '../../core/widgets/address.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
@@ -46,7 +47,7 @@ export async function openLab(app, page, visit) {
   if (isNew && lab.picture === 'columns' && !prefersStillness())
     page.stage.whenReady().then(() => page.stage.playback.play());
   app.subscribe(() => document.documentElement.dataset.view === 'lab' && updateAddress(lab, app));
-  const allErrors = [...errors, session.settingsError ?? ''].join(' ').trim();
+  const allErrors = joinSentences([...errors, session.settingsError ?? ''].filter(Boolean), app.language.tag);
   if (allErrors) app.setFeedback('header', allErrors);
   onSystemThemeChange(() => app.update());
   await lab.whenDrawn();

@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
+import { labTexts } from './texts/lab.js';
 
 /** In milliseconds. */
 const UPDATE_EVERY = 100;
@@ -9,15 +10,17 @@ const UPDATE_EVERY = 100;
 /**
  * @param {HTMLElement} host
  * @param {import('../../core/session/long-run.js').LongRun} run
+ * @param {string} tag
  */
-export function showProgress(host, run) {
+export function showProgress(host, run, tag) {
   if (run.hasEnded) return;
-  const body = openDialog(host, 'Simulating…', 'progress', () => run.cancel());
+  const texts = labTexts(tag).progress;
+  const body = openDialog(host, texts.title, 'progress', () => run.cancel());
   const draw = () =>
     render(
-      html`<progress max="1000" value=${run.progress ?? nothing} aria-label="Progress"></progress>
-        <p>The current run stays until this is done.</p>
-        <div class="row"><button type="button" @click=${() => closeDialog(body)}>Cancel</button></div>`,
+      html`<progress max="1000" value=${run.progress ?? nothing} aria-label=${texts.label}></progress>
+        <p>${texts.note}</p>
+        <div class="row"><button type="button" @click=${() => closeDialog(body)}>${texts.cancel}</button></div>`,
       body,
     );
   draw();

@@ -45,7 +45,7 @@ export function openHelp(host, app) {
       import('../../../views/lab/panels/legend.js').then(withTexts),
       loadLabStyles(),
     ]);
-    drawLegend(/** @type {HTMLElement} */ (body.querySelector('.legend-host')), app, language);
+    drawLegend(/** @type {HTMLElement} */ (body.querySelector('.legend-host')), app);
   };
   render(
     html`<p>${texts.introduction}</p>

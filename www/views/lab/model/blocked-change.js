@@ -1,8 +1,8 @@
 // A leader refuses to change the members until it has committed an entry of its own term. One that appends no no-op,
 // like the front page's, would wait for that forever. So the Lab offers a write, and then the refused change again.
 
-import { capitalize } from '../../../core/model/format.js';
 import { findLeader } from '../../../core/model/selectors.js';
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -26,17 +26,17 @@ export function offerForBlockedChange(app) {
   // Undo has taken the new server away.
   if (view.nodes.length < viewThen.nodes.length) return undefined;
 
-  const change = verb === 'add' || verb === 'remove' ? `${verb} ${target}` : 'change the members';
+  const texts = labTexts(app.language.tag).blockedChange;
   if (leader.node.committed < firstIndexOfTerm(leaderThen)) {
     return {
-      sentence: `${id} can’t ${change} until it commits an entry of term ${term}.`,
-      label: 'Write a value',
+      sentence: texts.waits({ leader: id, verb, target, term }),
+      label: texts.write,
       run: () => app.submit(app.suggestedWrite({ to: id })),
     };
   }
   return {
-    sentence: `${id} has now committed an entry of term ${term}.`,
-    label: capitalize(change),
+    sentence: texts.committed({ leader: id, term }),
+    label: texts.retry({ verb, target }),
     run: () => app.apply('caption', step),
   };
 }

@@ -4,6 +4,7 @@
 // a follower never hits a leader.
 
 import { displayName, findLeader } from '../../../core/model/selectors.js';
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/model/types.js').View} View */
 
@@ -18,9 +19,10 @@ const SERVER = /\bn\d+\b/g;
  * @param {View} other
  * @param {Map<string, string>} stopped for a server of `own` that has crashed or is paused, the one that stopped with
  *   it
+ * @param {string} tag
  * @returns {{ step: string } | { error: string }}
  */
-export function counterpartStep(step, own, other, stopped) {
+export function counterpartStep(step, own, other, stopped, tag) {
   if (!ABOUT_SERVERS.test(step)) return { step };
 
   const ownLeader = findLeader(own)?.id;
@@ -28,14 +30,15 @@ export function counterpartStep(step, own, other, stopped) {
   const pairs = new Map(stopped);
   // No server has the empty ID, so a leader without a counterpart counts as missing below.
   if (ownLeader && !pairs.has(ownLeader)) pairs.set(ownLeader, otherLeader ?? '');
-  if (step.startsWith('partition ')) return partitionStep(step, own, other, pairs);
+  if (step.startsWith('partition ')) return partitionStep(step, own, other, pairs, tag);
 
   const missing = step.match(SERVER)?.find((id) => !hasServer(other, counterpartOf(id, pairs)));
   if (missing === undefined) return { step: step.replace(SERVER, (id) => counterpartOf(id, pairs)) };
 
-  const name = displayName(own, missing);
-  const reason = missing === ownLeader ? 'There is no leader here' : `No server has the role of ${name} here`;
-  return { error: `${reason}, so nothing happens.` };
+  const texts = labTexts(tag).comparison;
+  return {
+    error: missing === ownLeader ? texts.noLeader : texts.noCounterpart({ name: displayName(own, missing, tag) }),
+  };
 }
 
 /**
@@ -67,8 +70,9 @@ function counterpartOf(id, pairs) {
  * @param {View} own
  * @param {View} other
  * @param {Map<string, string>} pairs
+ * @param {string} tag
  */
-function partitionStep(step, own, other, pairs) {
+function partitionStep(step, own, other, pairs, tag) {
   const isShared = (/** @type {string} */ id) => hasServer(own, id) && hasServer(other, id);
   const trades = new Map([...pairs].filter((pair) => pair.every(isShared)));
   const ownSides = step.split('|').map((side) => [...(side.match(SERVER) ?? [])]);
@@ -82,7 +86,7 @@ function partitionStep(step, own, other, pairs) {
   largest.push(...other.nodes.map(({ id }) => id).filter((id) => !sides.flat().includes(id)));
 
   const texts = sides.filter((side) => side.length > 0).map((side) => side.join(' '));
-  if (texts.length < 2) return { error: 'All servers are on one side here, so nothing happens.' };
+  if (texts.length < 2) return { error: labTexts(tag).comparison.oneSide };
   return { step: `partition ${texts.join(' | ')}` };
 }
 

@@ -1,4 +1,6 @@
-// The state of each guarantee. One "holds" only if its check has left nothing out.
+// The state of each guarantee. One is intact only if its check has left nothing out.
+
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/model/types.js').CheckCard} CheckCard */
 /** @typedef {import('../../../core/model/types.js').Gap} Gap */
@@ -6,9 +8,9 @@
 /**
  * @typedef {object} GuaranteeRow
  * @property {string} invariant
- * @property {'broken' | 'not fully checked' | 'holds'} state
+ * @property {'broken' | 'unchecked' | 'intact'} state
  * @property {CheckCard | undefined} check undefined if the check is off
- * @property {string[]} gaps a sentence for each thing that was left out before a violation
+ * @property {Gap[]} gaps what was left out before a violation
  */
 
 /**
@@ -23,22 +25,24 @@ export function guaranteeRows(checks, allGaps) {
   /** @type {GuaranteeRow[]} */
   const rows = [...names].map((invariant) => {
     const check = checks.find((each) => each.invariant === invariant);
-    const gaps = allGaps.filter((gap) => gap.invariant === invariant && gap.cause !== 'broken').map(({ text }) => text);
+    const gaps = allGaps.filter((gap) => gap.invariant === invariant && gap.cause !== 'broken');
     if (check?.violation) return { invariant, state: 'broken', check, gaps };
-    return { invariant, state: gaps.length > 0 ? 'not fully checked' : 'holds', check, gaps };
+    return { invariant, state: gaps.length > 0 ? 'unchecked' : 'intact', check, gaps };
   });
   const steps = (/** @type {GuaranteeRow} */ row) => row.check?.violation?.steps ?? 0;
   rows.sort((one, other) => steps(one) - steps(other));
-  return ['broken', 'not fully checked', 'holds'].flatMap((state) => rows.filter((row) => row.state === state));
+  return ['broken', 'unchecked', 'intact'].flatMap((state) => rows.filter((row) => row.state === state));
 }
 
-/** @param {GuaranteeRow[]} rows */
-export function guaranteeSummary(rows) {
+/**
+ * @param {GuaranteeRow[]} rows
+ * @param {string} tag
+ */
+export function guaranteeSummary(rows, tag) {
+  const texts = labTexts(tag).guarantees;
   const count = (/** @type {GuaranteeRow['state']} */ state) => rows.filter((row) => row.state === state).length;
-  const broken = count('broken');
-  const unchecked = count('not fully checked');
   const total = rows.length;
-  if (broken > 0) return `${broken} of ${total} guarantees are broken.`;
-  if (unchecked === 0) return `All ${total} guarantees hold.`;
-  return `No violation was found, but ${unchecked} of ${total} ${unchecked === 1 ? 'was' : 'were'} not fully checked.`;
+  if (count('broken') > 0) return texts.someBroken({ count: count('broken'), total });
+  if (count('unchecked') > 0) return texts.someUnchecked({ count: count('unchecked'), total });
+  return texts.allHold({ total });
 }

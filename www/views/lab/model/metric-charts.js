@@ -3,7 +3,10 @@
 // The simulation counts totals. A chart shows rates: the difference between two samples, drawn in the middle of the
 // time between them.
 
-import { capitalize, formatCount, formatDuration } from '../../../core/model/format.js';
+import { capitalize, formatDuration } from '../../../core/model/format.js';
+import { localName } from '../../../core/model/names.js';
+import { joinItems } from '../../../core/model/punctuation.js';
+import { plotTexts } from '../texts/plots.js';
 
 /** @typedef {import('../../../core/model/types.js').Metrics} Metrics */
 /** @typedef {import('../../../core/model/types.js').NodeMetrics} NodeMetrics */
@@ -60,33 +63,37 @@ export function computeRates(times, totals, interval) {
  * A number with few digits: `0.4`, `12`, `1,250`.
  *
  * @param {number} number
+ * @param {string} tag
  */
-export const roundNumber = (number) => number.toLocaleString('en', { maximumFractionDigits: number < 10 ? 1 : 0 });
+export const roundNumber = (number, tag) => number.toLocaleString(tag, { maximumFractionDigits: number < 10 ? 1 : 0 });
 
 /**
  * One line for each node.
  *
  * @param {Metrics} metrics
  * @param {'sent' | 'sent_bytes'} column
+ * @param {string} tag
  */
-function nodeLines({ times, nodes, interval }, column) {
+function nodeLines({ times, nodes, interval }, column, tag) {
   const all = nodes.map(({ name, totals_over_time: totals }, node) => ({
     ...{ name, node },
     ...computeRates(times, totals[column], interval),
   }));
-  return { xs: all[0]?.xs ?? [], lines: all.map(({ name, node, ys }) => ({ label: name, node, ys })) };
+  return { xs: all[0]?.xs ?? [], lines: all.map(({ name, node, ys }) => ({ label: localName(name, tag), node, ys })) };
 }
 
 /**
  * The node with the highest last value, as a sentence.
  *
  * @param {{ label: string, ys: number[] }[]} lines
- * @param {string} unit
+ * @param {'messages' | 'bytes'} chart
+ * @param {string} tag
  */
-function describeTopSender(lines, unit) {
+function describeTopSender(lines, chart, tag) {
   const rates = lines.map(({ label, ys }) => ({ label, rate: ys.at(-1) ?? 0 }));
   const top = rates.reduce((one, other) => (other.rate > one.rate ? other : one), { label: '', rate: 0 });
-  return top.rate > 0 ? `${top.label} sends most: ${roundNumber(top.rate)} ${unit}.` : 'No server sends anything.';
+  const texts = plotTexts(tag);
+  return top.rate > 0 ? texts[chart].summary({ name: top.label, rate: roundNumber(top.rate, tag) }) : texts.noSender;
 }
 
 /**
@@ -113,41 +120,49 @@ const sumNodes = ({ times, nodes }, column) => [
  *
  * @param {Distribution} distribution
  * @param {string} ifEmpty
+ * @param {string} tag
  */
-export function describeDistribution({ count, median, p99, longest }, ifEmpty) {
+export function describeDistribution({ count, median, p99, longest }, ifEmpty, tag) {
   if (median === undefined || p99 === undefined || longest === undefined) return ifEmpty;
-  const values = `median ${formatDuration(median)}, 99% within ${formatDuration(p99)}, longest ${formatDuration(longest)}`;
-  return `${formatCount(count, 'measurement')}: ${values}.`;
+  return plotTexts(tag).histogram.summary({
+    count,
+    median: formatDuration(median),
+    p99: formatDuration(p99),
+    longest: formatDuration(longest),
+  });
 }
 
 /**
- * @param {string} id
- * @param {string} title
+ * @param {'commit' | 'answer'} id
  * @param {Distribution} distribution
  * @param {string} ifEmpty
+ * @param {string} tag
  * @returns {Chart}
  */
-function histogram(id, title, distribution, ifEmpty) {
+function histogram(id, distribution, ifEmpty, tag) {
+  const texts = plotTexts(tag).histogram;
   const { buckets } = distribution;
   return {
     id,
-    title,
-    unit: 'how many',
-    summary: describeDistribution(distribution, ifEmpty),
+    title: texts[id],
+    unit: texts.unit,
+    summary: describeDistribution(distribution, ifEmpty, tag),
     xs: buckets.map((_, at) => at),
-    lines: [{ label: 'how many', ys: buckets.map(({ count }) => count) }],
+    lines: [{ label: texts.unit, ys: buckets.map(({ count }) => count) }],
     bars: buckets.map(({ from }) => formatDuration(from)),
   };
 }
 
 /**
  * @param {Metrics} metrics
- * @param {Pick<Vocabulary, 'lead_attempts' | 'slot'>} vocabulary
+ * @param {Pick<Vocabulary, 'lead_attempts' | 'slot'>} vocabulary in the reader's language
+ * @param {string} tag
  * @returns {Chart[]}
  */
-export function buildCharts(metrics, { lead_attempts: attempts, slot }) {
-  const messages = nodeLines(metrics, 'sent');
-  const bytes = nodeLines(metrics, 'sent_bytes');
+export function buildCharts(metrics, { lead_attempts: attempts, slot }, tag) {
+  const texts = plotTexts(tag);
+  const messages = nodeLines(metrics, 'sent', tag);
+  const bytes = nodeLines(metrics, 'sent_bytes', tag);
   const committed = highestCommits(metrics);
   const commits = computeRates(metrics.times, committed, metrics.interval);
   const lastCommitted = committed.at(-1) ?? 0;
@@ -155,42 +170,42 @@ export function buildCharts(metrics, { lead_attempts: attempts, slot }) {
   const charts = [
     {
       id: 'messages',
-      title: 'Messages sent',
-      unit: 'messages/s',
-      summary: describeTopSender(messages.lines, 'per second'),
+      title: texts.messages.title,
+      unit: texts.messages.unit,
+      summary: describeTopSender(messages.lines, 'messages', tag),
       ...messages,
     },
     {
       id: 'bytes',
-      title: 'Bytes sent',
-      unit: 'bytes/s',
-      summary: describeTopSender(bytes.lines, 'bytes per second'),
+      title: texts.bytes.title,
+      unit: texts.bytes.unit,
+      summary: describeTopSender(bytes.lines, 'bytes', tag),
       ...bytes,
     },
     {
       id: 'commits',
-      title: 'Committed',
-      unit: 'commits/s',
-      summary: lastCommitted > 0 ? `Up to ${slot} ${lastCommitted.toLocaleString('en')}.` : 'Nothing is committed yet.',
+      title: texts.commits.title,
+      unit: texts.commits.unit,
+      summary: lastCommitted > 0 ? texts.commits.summary({ slot, index: lastCommitted }) : texts.commits.none,
       xs: commits.xs,
-      lines: [{ label: 'committed', ys: commits.ys }],
+      lines: [{ label: texts.commits.line, ys: commits.ys }],
     },
-    histogram('commit', 'Time to commit', metrics.commit, 'Nothing is committed yet.'),
-    histogram('answer', 'Time to answer a client', metrics.answer, 'No client has an answer yet.'),
+    histogram('commit', metrics.commit, texts.commits.none, tag),
+    histogram('answer', metrics.answer, texts.histogram.noAnswer, tag),
   ];
   if (attempts === '') return charts;
   const started = sumNodes(metrics, 'lead_attempts');
   const won = sumNodes(metrics, 'lead_successes');
-  const total = (/** @type {number[]} */ counts) => (counts.at(-1) ?? 0).toLocaleString('en');
+  const total = (/** @type {number[]} */ counts) => (counts.at(-1) ?? 0).toLocaleString(tag);
   charts.push({
     id: 'attempts',
-    title: `${capitalize(attempts)}, started and won`,
-    unit: 'so far',
-    summary: `${total(started)} started, ${total(won)} won.`,
+    title: texts.attempts.title({ attempts: capitalize(attempts) }),
+    unit: texts.attempts.unit,
+    summary: texts.attempts.summary({ started: total(started), won: total(won) }),
     xs: [0, ...metrics.times.map((time) => time / 1e6)],
     lines: [
-      { label: 'started', ys: started },
-      { label: 'won', ys: won },
+      { label: texts.attempts.started, ys: started },
+      { label: texts.attempts.won, ys: won },
     ],
     isStepped: true,
   });
@@ -203,22 +218,24 @@ export function buildCharts(metrics, { lead_attempts: attempts, slot }) {
  * @param {Metrics} metrics
  * @param {View} view
  * @param {number} end of the time axis, above 0
+ * @param {string} tag
  * @returns {{ rows: LeadershipRow[], summary: string }}
  */
-export function layoutLeaderships({ nodes, now, leader_periods: periods }, view, end) {
+export function layoutLeaderships({ nodes, now, leader_periods: periods }, view, end, tag) {
   const canLead = (/** @type {NodeMetrics} */ { id, totals }) =>
     totals.led > 0 || view.nodes.some((card) => card.id === id && card.accepts_clients);
   const rows = nodes.filter(canLead).map(({ id, name, totals }) => ({
     id,
-    name,
+    name: localName(name, tag),
     share: `${Math.round((totals.led / Math.max(1, now)) * 100)}%`,
     spans: periods
       .filter(({ node }) => node === id)
       .map((period) => ({ from: period.from / end, to: (period.until ?? now) / end, period })),
   }));
   const current = periods.filter(({ until }) => until === undefined).at(-1);
-  const name = nodes.find(({ id }) => id === current?.node)?.name;
-  const summary = current ? `${name} has led for ${formatDuration(now - current.from)}.` : 'No server leads.';
+  const name = localName(nodes.find(({ id }) => id === current?.node)?.name ?? '', tag);
+  const texts = plotTexts(tag).leaders;
+  const summary = current ? texts.summary({ name, duration: formatDuration(now - current.from) }) : texts.none;
   return { rows, summary };
 }
 
@@ -227,9 +244,11 @@ export function layoutLeaderships({ nodes, now, leader_periods: periods }, view,
  *
  * @param {Chart} chart
  * @param {number} at the index of the point
+ * @param {string} tag
  */
-export function describePoint({ xs, lines, bars, unit }, at) {
-  if (bars) return `${bars[at]} or more: ${roundNumber(lines[0].ys[at])}.`;
-  const values = lines.map(({ label, ys }) => `${label} ${roundNumber(ys[at] ?? 0)}`);
-  return `${formatDuration(xs[at] * 1e6)}: ${values.join(', ')} ${unit}.`;
+export function describePoint({ xs, lines, bars, unit }, at, tag) {
+  const texts = plotTexts(tag);
+  if (bars) return texts.histogram.bar({ duration: bars[at], count: roundNumber(lines[0].ys[at], tag) });
+  const values = lines.map(({ label, ys }) => `${label} ${roundNumber(ys[at] ?? 0, tag)}`);
+  return texts.point({ time: formatDuration(xs[at] * 1e6), values: joinItems(values, tag), unit });
 }

@@ -1,9 +1,9 @@
 // Which picture of the Lab an address opens.
 
-/** The label of each picture, by its name in the address. */
-export const PICTURES = { columns: 'Columns', ring: 'Ring', diagram: 'Diagram' };
+/** Their names in the address. */
+const PICTURES = /** @type {const} */ (['columns', 'ring', 'diagram']);
 
-/** @typedef {keyof typeof PICTURES} Picture */
+/** @typedef {(typeof PICTURES)[number]} Picture */
 
 /** Addresses with one of these opened the ring before there was a choice, and still do. */
 const SETTINGS =
@@ -16,8 +16,8 @@ const SETTINGS =
  */
 export function pictureOf({ search, hash }, { isFromOtherView = false } = {}) {
   const query = new URLSearchParams(search);
-  const named = query.get('picture') ?? '';
-  if (Object.hasOwn(PICTURES, named)) return /** @type {Picture} */ (named);
+  const named = PICTURES.find((name) => name === query.get('picture'));
+  if (named) return named;
   if (isFromOtherView) return 'columns';
   return hash.startsWith('#v') || [...query.keys()].some((name) => SETTINGS.test(name)) ? 'ring' : 'columns';
 }

@@ -1,5 +1,7 @@
 // The menu "Backup and recovery": what operators do to a disk, and after too many nodes are lost.
 
+import { labTexts } from '../texts/lab.js';
+
 /** @typedef {import('../../../core/model/thing-actions.js').Action} Action */
 /** @typedef {import('../../../core/model/types.js').View} View */
 /** @typedef {import('../../../core/model/types.js').Vocabulary} Vocabulary */
@@ -8,39 +10,41 @@
  * @param {string} id
  * @param {View} view
  * @param {Vocabulary} vocabulary
+ * @param {string} tag
  * @returns {Action[]} empty if the node does not exist
  */
-export function recoveryActions(id, view, vocabulary) {
+export function recoveryActions(id, view, vocabulary, tag) {
   const card = view.nodes.find((node) => node.id === id);
   if (!card) return [];
-  const running = card.up ? `${id} is running, crash it first` : undefined;
-  const crashed = card.up ? undefined : `${id} is crashed`;
+  const texts = labTexts(tag).recovery;
+  const running = card.up ? texts.running({ id }) : undefined;
+  const crashed = card.up ? undefined : texts.crashed({ id });
   /** @type {Action[]} */
   const diskActions = [
-    { label: 'Back up the disk', step: `backup ${id}`, hint: 'Replaces the last backup.' },
+    { label: texts.backup, step: `backup ${id}`, hint: texts.backupHint },
     {
-      label: 'Restore the backup',
+      label: texts.restore,
       step: `restore ${id}`,
-      hint: 'Data written after the backup is lost.',
+      hint: texts.restoreHint,
       disabledReason: running,
     },
-    { label: 'Wipe the disk', step: `wipe ${id}`, hint: 'All data on this disk is lost.', disabledReason: running },
+    { label: texts.wipe, step: `wipe ${id}`, hint: texts.wipeHint, disabledReason: running },
   ];
   const hasMembership = vocabulary.membership_labels.length > 0;
   if (!hasMembership) return diskActions;
   return [
     ...diskActions,
     {
-      label: 'Cancel the membership change',
+      label: texts.cancel,
       step: `tell ${id} cancel`,
-      hint: 'Works until the change is committed.',
+      hint: texts.cancelHint,
       disabledReason: crashed,
       startsGroup: true,
     },
     {
-      label: 'Force a new cluster',
+      label: texts.force,
       step: `tell ${id} force-new-cluster`,
-      hint: 'This server becomes the only member. Data can be lost.',
+      hint: texts.forceHint,
       section: 'etcd: disaster recovery',
       disabledReason: crashed,
     },

@@ -4,12 +4,12 @@
 import { NON_MEMBER, membershipOf } from '../../../core/model/membership.js';
 import { nextNodeId, startNodeAction } from '../../../core/model/operator-actions.js';
 import { findLeader } from '../../../core/model/selectors.js';
+import { stateTexts } from '../texts/state.js';
 import { offerForBlockedChange } from './blocked-change.js';
+import { localError } from './feedback.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
-
-export const NO_LEADER = 'There is no leader, and only a leader can change the membership.';
 
 /** @param {App} app */
 export function addServer(app) {
@@ -22,7 +22,7 @@ export function addServer(app) {
     if (waiting) return app.tryApply(`tell ${leader.id} add ${waiting.id}`);
 
     const id = nextNodeId(view);
-    if (!id) return startNodeAction(view).disabledReason;
+    if (!id) return startNodeAction(view, app.language.tag).disabledReason;
     return app.tryApply(`start ${id}`, `tell ${leader.id} add ${id}`);
   });
 }
@@ -40,9 +40,10 @@ export const removeServer = (app, id) => askLeader(app, (leader) => app.tryApply
 function askLeader(app, change) {
   app.playhead?.alignSession();
   const leader = findLeader(app.session.view);
-  if (!leader) return NO_LEADER;
+  const texts = stateTexts(app.language.tag).resize;
+  if (!leader) return texts.noLeader;
 
   const error = change(leader);
   if (!error || offerForBlockedChange(app)) return undefined;
-  return `The members can’t change now, because ${error}.`;
+  return texts.refused({ reason: localError(app, error) });
 }

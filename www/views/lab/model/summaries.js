@@ -1,63 +1,92 @@
 // What a folded section says about its content, in a few words. The panels themselves load only when they unfold.
 
-import { formatCount } from '../../../core/model/format.js';
+import { localName } from '../../../core/model/names.js';
 import { cutDirections, findPartitions, listCuts } from '../../../core/model/partitions.js';
+import { joinItems } from '../../../core/model/punctuation.js';
 import { findLeader, findLogDifferences } from '../../../core/model/selectors.js';
+import { choiceName, localOption } from '../../../core/model/vocabulary.js';
+import { readReport } from '../../why/report.js';
+import { labTexts } from '../texts/lab.js';
 import { guaranteeRows } from './guarantees.js';
+import { vocabularyOf } from './local-words.js';
 
-/** @typedef {import('../../../core/session/session.js').Session} Session */
+/** @import { App } from '../../../core/session/app.js' */
 
-/** @param {Session} session */
-export function servers({ view }) {
+/** @param {App} app */
+const textsOf = ({ language }) => labTexts(language.tag).summary;
+
+/** @param {App} app */
+export function servers(app) {
+  const { view } = app.session;
+  const { tag } = app.language;
+  const texts = textsOf(app);
   const leader = findLeader(view);
+  const facts = [leader ? texts.leads({ name: localName(leader.name, tag) }) : texts.noLeader];
   const crashed = view.nodes.filter(({ up }) => !up).length;
-  return [leader ? `${leader.name} leads` : 'no leader', ...(crashed > 0 ? [`${crashed} crashed`] : [])].join(', ');
+  if (crashed > 0) facts.push(texts.crashed({ count: crashed }));
+  return joinItems(facts, tag);
 }
 
-/** @param {Session} session */
-export function logs({ view, vocabulary }) {
+/** @param {App} app */
+export function logs(app) {
+  const { view } = app.session;
+  const { slot } = vocabularyOf(app);
+  const texts = textsOf(app);
   const differing = [...findLogDifferences(view.nodes).keys()];
-  if (differing.length > 0) return `differ at ${vocabulary.slot} ${Math.min(...differing)}`;
-  return view.last_slot > 0 ? `up to ${vocabulary.slot} ${view.last_slot}` : 'empty';
+  if (differing.length > 0) return texts.logsDiffer({ slot, index: Math.min(...differing) });
+  return view.last_slot > 0 ? texts.logsEnd({ slot, index: view.last_slot }) : texts.logsEmpty;
 }
 
-/** @param {Session} session */
-export function guarantees(session) {
-  const rows = guaranteeRows(session.invariants(), session.gaps());
-  const worst = rows[0]?.state;
-  if (worst === undefined || worst === 'holds') return `✓ all ${rows.length} hold`;
-  return `${worst === 'broken' ? '✗' : '?'} ${rows.filter(({ state }) => state === worst).length} ${worst}`;
+/** @param {App} app */
+export function guarantees(app) {
+  const rows = guaranteeRows(app.session.invariants(), app.session.gaps());
+  const worst = rows[0]?.state ?? 'intact';
+  return textsOf(app).guarantees[worst]({ count: rows.filter(({ state }) => state === worst).length });
 }
 
-/** @param {Session} session */
-export const events = ({ view }) => formatCount(view.steps, 'event');
+/** @param {App} app */
+export const events = (app) => textsOf(app).events({ count: app.session.view.steps });
 
-/** @param {Session} session */
-export const script = ({ scenario: { lines } }) => (lines.length > 0 ? formatCount(lines.length, 'line') : 'none');
+/** @param {App} app */
+export const script = (app) => textsOf(app).script({ count: app.session.scenario.lines.length });
 
-/** @param {Session} session */
-export const requests = ({ view }) => `${view.clients.filter(({ running }) => running).length || 'none'} waiting`;
+/** @param {App} app */
+export const plots = (app) => textsOf(app).plots;
 
-/** @param {Session} session */
-export function history({ view }) {
-  const answers = view.clients.reduce((sum, { answered }) => sum + answered, 0);
-  return formatCount(answers, 'answer');
+/** @param {App} app */
+export function requests(app) {
+  const waiting = app.session.view.clients.filter(({ running }) => running);
+  return textsOf(app).requests({ count: waiting.length });
 }
 
-/** @param {Session} session */
-export const cluster = ({ view, vocabulary }) => `${vocabulary.title}, ${formatCount(view.nodes.length, 'server')}`;
+/** @param {App} app */
+export function history(app) {
+  const count = app.session.view.clients.reduce((sum, { answered }) => sum + answered, 0);
+  return textsOf(app).answers({ count });
+}
 
-/** @param {Session} session */
-export function network({ view }) {
+/** @param {App} app */
+export const cluster = (app) =>
+  textsOf(app).cluster({ protocol: vocabularyOf(app).title, count: app.session.view.nodes.length });
+
+/** @param {App} app */
+export function network(app) {
+  const { view } = app.session;
   const ids = view.nodes.map(({ id }) => id);
   const cuts = cutDirections(view.links);
   const sides = findPartitions(ids, cuts);
-  if (sides.length > 0) return `split: ${sides.map((side) => side.join(' ')).join(' | ')}`;
-  return cuts.size > 0 ? `${formatCount(listCuts(ids, cuts).length, 'link')} cut` : view.network.latency;
+  if (sides.length > 0) return textsOf(app).split({ sides: sides.map((side) => side.join(' ')).join(' | ') });
+  return cuts.size > 0 ? textsOf(app).cuts({ count: listCuts(ids, cuts).length }) : view.network.latency;
 }
 
-/** @param {string} value of an option */
-export const readableValue = (value) => ({ true: 'on', false: 'off' })[value] ?? value;
+/**
+ * @param {string} value of an option
+ * @param {string} tag
+ */
+export function readableValue(value, tag) {
+  const { on, off } = labTexts(tag).switch;
+  return { true: on, false: off }[value] ?? choiceName(value, tag);
+}
 
 /**
  * Whether all servers have the default.
@@ -69,19 +98,29 @@ export const isDefault = ({ value, default: defaultValue, node_values: own }) =>
 /** The group of options that change many others at once. */
 export const PRESETS = 'all';
 
-/** @param {Session} session */
-export function options(session) {
+/** @param {App} app */
+export function options(app) {
+  const { session } = app;
+  const { tag } = app.language;
   const changed = session.options().filter((option) => option.group !== PRESETS && !isDefault(option));
-  if (changed.length === 0) return 'defaults';
-  const [{ label, value, node_values: own }] = changed;
-  return changed.length === 1 && !own ? `${label} ${readableValue(value)}` : `${changed.length} changed`;
+  if (changed.length === 0) return textsOf(app).defaults;
+  const { label, value, node_values: own } = localOption(changed[0], session.vocabulary.protocol, tag);
+  const isOneValue = changed.length === 1 && !own;
+  return isOneValue ? `${label} ${readableValue(value, tag)}` : textsOf(app).changed({ count: changed.length });
 }
 
-/** @param {Session} session */
-export function members({ view }) {
+/** @param {App} app */
+export function members(app) {
+  const { view } = app.session;
   const { quorums } = (findLeader(view) ?? view.nodes.find(({ up }) => up) ?? view.nodes[0]).node;
-  return quorums.length > 1 ? 'changing' : formatCount(quorums[0]?.length ?? 0, 'voter');
+  return quorums.length > 1 ? textsOf(app).changing : textsOf(app).voters({ count: quorums[0]?.length ?? 0 });
 }
 
-/** @param {Session} session */
-export const bugs = ({ activeBugs }) => activeBugs.join(', ') || 'none';
+/** @param {App} app */
+export const bugs = (app) => joinItems(app.session.activeBugs, app.language.tag) || textsOf(app).noBugs;
+
+/** @param {App} app */
+export function rules(app) {
+  const report = readReport(app.session.view.rules);
+  return report ? textsOf(app).fired({ node: report.node }) : textsOf(app).figure2;
+}

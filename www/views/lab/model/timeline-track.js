@@ -4,6 +4,9 @@
 // changes in rare, large steps: so a growing run moves the playhead, not everything else.
 
 import { epochClass } from '../../../core/model/epoch-colors.js';
+import { joinItems } from '../../../core/model/punctuation.js';
+import { labTexts } from '../texts/lab.js';
+import { lengthOf } from './text-length.js';
 
 /** @typedef {import('../../../core/model/types.js').Strip} Strip */
 /** @typedef {import('../../../core/model/types.js').KeyEventGroup} KeyEventGroup */
@@ -33,15 +36,6 @@ const LABEL_PADDING = 1.2;
 
 /** Rare kinds are drawn over frequent ones, and win a click. @type {Landmark[]} */
 export const LAYERS = ['commit', 'network', 'crash', 'leader', 'violation'];
-
-/** @type {Record<Landmark, [one: string, many: string]>} */
-const MARK_NAMES = {
-  leader: ['new leader', 'new leaders'],
-  commit: ['commit', 'commits'],
-  crash: ['crash or restart', 'crashes or restarts'],
-  network: ['network change', 'network changes'],
-  violation: ['violation', 'violations'],
-};
 
 /**
  * How much time the track shows, in microseconds.
@@ -154,7 +148,7 @@ export function layoutTrack(data, now, length, size, epochWord) {
  */
 function fitLabel(text, epochWord, width, { digitWidth }) {
   const labels = [`${epochWord} ${text}`.trim(), text];
-  return labels.find((label) => (label.length + LABEL_PADDING) * digitWidth <= width) ?? '';
+  return labels.find((label) => (lengthOf(label) + LABEL_PADDING) * digitWidth <= width) ?? '';
 }
 
 /**
@@ -162,12 +156,10 @@ function fitLabel(text, epochWord, width, { digitWidth }) {
  *
  * @param {KeyEventGroup} event
  * @param {number} length
+ * @param {string} tag
  */
-export function markTitle({ at, kind, count }, length) {
-  const [one, many] = MARK_NAMES[kind];
-  const time = formatTrackTime(at, length);
-  return count === 1 ? `${one} at ${time}` : `${count.toLocaleString('en')} ${many} near ${time}`;
-}
+export const markTitle = ({ at, kind, count }, length, tag) =>
+  labTexts(tag).timeline.marks[kind]({ count, time: formatTrackTime(at, length) });
 
 /**
  * The mark that a click at a position means: the rarest one nearby, else the nearest.
@@ -199,15 +191,18 @@ export const epochAt = (spans, now) => spans.filter(({ at }) => at <= now).at(-1
  * @param {number} length
  * @param {string} epochWord
  * @param {boolean} isLive whether this is the end of the run so far
- * @param {string} [mark] the title of a mark at this position
+ * @param {string | undefined} mark the title of a mark at this position
+ * @param {string} tag
  */
-export function describePosition(data, now, length, epochWord, isLive, mark) {
+export function describePosition(data, now, length, epochWord, isLive, mark, tag) {
+  const texts = labTexts(tag).timeline;
   const epoch = epochAt(data.epochs, now);
-  const parts = [`${formatTrackTime(now, length)} of ${formatTrackTime(Math.max(data.end, now), length)}`];
+  const end = formatTrackTime(Math.max(data.end, now), length);
+  const parts = [texts.position({ time: formatTrackTime(now, length), end })];
   if (epoch) parts.push(`${epochWord} ${epoch.text}`.trim());
   if (mark) parts.push(mark);
-  if (!isLive) parts.push('in the past');
-  return parts.join(', ');
+  if (!isLive) parts.push(texts.past);
+  return joinItems(parts, tag);
 }
 
 /**

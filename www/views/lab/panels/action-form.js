@@ -1,6 +1,7 @@
 // The form of an action that needs one more value, for example how long to delay a message.
 
 import { html } from 'lit-html';
+import { stateTexts } from '../texts/state.js';
 
 /** @typedef {import('../../../core/model/thing-actions.js').Action} Action */
 /** @typedef {import('../../../core/model/labels.js').Thing} Thing */
@@ -10,14 +11,16 @@ import { html } from 'lit-html';
  *
  * @param {Thing} thing
  * @param {Action} action
+ * @param {string} tag
  */
-function fieldFor(thing, { form, step = '' }) {
+function fieldFor(thing, { form, step = '' }, tag) {
+  const texts = stateTexts(tag).form;
   if (thing.kind === 'link') {
-    return { label: 'Delay, both ways', value: '50ms..80ms', step: `latency ${thing.from}--${thing.to}` };
+    return { label: texts.latency, value: '50ms..80ms', step: `latency ${thing.from}--${thing.to}` };
   }
-  if (form === 'disk') return { label: 'Time for a write', value: '50ms..80ms', step: `disk ${thing.id}` };
-  if (form === 'admin-command') return { label: 'To', value: '', step };
-  return { label: 'Delay by', value: '20ms', step: `delay ${thing.id}` };
+  if (form === 'disk') return { label: texts.disk, value: '50ms..80ms', step: `disk ${thing.id}` };
+  if (form === 'admin-command') return { label: texts.target, value: '', step };
+  return { label: texts.delay, value: '20ms', step: `delay ${thing.id}` };
 }
 
 /**
@@ -25,9 +28,10 @@ function fieldFor(thing, { form, step = '' }) {
  * @param {Action} action
  * @param {(step: string) => void} onSubmit
  * @param {() => void} onCancel
+ * @param {string} tag
  */
-export function actionForm(thing, action, onSubmit, onCancel) {
-  const { label, value, step } = fieldFor(thing, action);
+export function actionForm(thing, action, onSubmit, onCancel, tag) {
+  const { label, value, step } = fieldFor(thing, action, tag);
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const data = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
@@ -49,7 +53,7 @@ export function actionForm(thing, action, onSubmit, onCancel) {
           : html`<input name="value" value=${value} size="12" autocomplete="off" />`
       }</label
     >
-    <button type="submit">${action.label.replace(/…$/, '')}</button>
-    <button type="button" @click=${onCancel}>Cancel</button>
+    <button type="submit">${action.label.replace(/\s*…+$/, '')}</button>
+    <button type="button" @click=${onCancel}>${stateTexts(tag).form.cancel}</button>
   </form>`;
 }

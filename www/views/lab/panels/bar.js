@@ -6,20 +6,18 @@ import { SPEEDS, speedText } from '../../../core/session/clock.js';
 import { formatMoment } from '../../../core/model/format.js';
 import { stepForGroups } from '../../../core/model/partitions.js';
 import { suggestChanges } from '../../story/suggestions.js';
-import { ENGLISH } from '../../../core/texts/languages.js';
 import { actionBar } from '../../../core/widgets/action-bar.js';
 import { keyLabel } from '../../../core/widgets/keys.js';
 import { closeMenu, openButtonMenu } from '../../../core/widgets/menu.js';
 import { travelAndShow } from '../model/hand-over.js';
 import { headFrame } from '../ring/scene.js';
+import { labTexts } from '../texts/lab.js';
 import { TimelineSlider } from './timeline.js';
 
 /** @typedef {import('../../../core/session/commands.js').CommandName} CommandName */
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/widgets/action-bar.js').BarButton} BarButton */
 /** @typedef {import('../../../core/widgets/menu.js').Command} Command */
-
-const TEXTS = { ...ENGLISH.texts, back: 'Previous event', next: 'Next event' };
 
 export class Bar {
   #app;
@@ -50,6 +48,10 @@ export class Bar {
     this.#tracks.own.append(this.#timelineHost);
     const seekTime = (/** @type {number} */ time) => travelAndShow(app, this.#stage, () => app.seekTime(time));
     if (hasTimeline) this.#timeline = new TimelineSlider(this.#timelineHost, app, this.#time, seekTime);
+  }
+
+  get #texts() {
+    return labTexts(this.#app.language.tag).bar;
   }
 
   /**
@@ -100,7 +102,7 @@ export class Bar {
         track: this.#timeline && this.#tracks.own,
         actions: this.#actions(),
         time: {
-          position: this.#timeline ? `event ${steps}` : this.#time,
+          position: this.#timeline ? this.#texts.position({ number: steps }) : this.#time,
           isPlaying: clock.isPlaying,
           back: steps > 0 ? () => app.run('previous-event') : undefined,
           togglePlay: () => {
@@ -121,7 +123,7 @@ export class Bar {
         tools: this.#tools(),
         openMenu: this.#openMenu,
       },
-      TEXTS,
+      { ...app.language.texts, back: this.#texts.back, next: this.#texts.next },
     );
     render(bar, this.#host);
   }
@@ -136,7 +138,7 @@ export class Bar {
       write: (to) => app.submit(app.suggestedWrite({ to })),
       partition: (groups) => app.apply('caption', stepForGroups(groups)),
     };
-    return suggestChanges(headFrame(view), ENGLISH).map(({ change, ...words }) => ({
+    return suggestChanges(headFrame(view), app.language).map(({ change, ...words }) => ({
       ...words,
       isDisabled: !change,
       run: () => change?.(target),
@@ -146,17 +148,20 @@ export class Bar {
   /** @returns {BarButton[]} */
   #tools() {
     const { canUndo } = this.#app;
+    const texts = this.#texts;
     const { undo, branches } = this.#app.session.view.timeline;
     /** @type {(name: CommandName, label: string, hint: string) => BarButton} */
     const tool = (name, label, hint) => ({
       name,
       label,
-      hint: `${hint} (${keyLabel(name)})`,
+      hint: labTexts(this.#app.language.tag).withKey({ label: hint, key: keyLabel(name) }),
       run: () => this.#app.run(name),
     });
     return [
-      { ...tool('undo', 'Undo', undo ? `Undo: ${undo}` : 'Undo'), isDisabled: !canUndo },
-      ...(this.#timeline && branches > 1 ? [tool('branches', `${branches} branches`, 'Branches of this run')] : []),
+      { ...tool('undo', texts.undo, undo ? texts.undoStep({ step: undo }) : texts.undo), isDisabled: !canUndo },
+      ...(this.#timeline && branches > 1
+        ? [tool('branches', texts.branches({ count: branches }), texts.branchesHint)]
+        : []),
     ];
   }
 
@@ -166,14 +171,14 @@ export class Bar {
     /** @type {(label: string, name: CommandName) => Command} */
     const command = (label, name) => ({ label, key: keyLabel(name), run: () => app.run(name) });
     const ofClock = [
-      command('Play backwards', 'play-backwards'),
-      command('Previous key event', 'previous-key-event'),
-      command('Next key event', 'next-key-event'),
+      command(this.#texts.backwards, 'play-backwards'),
+      command(this.#texts.previousKeyEvent, 'previous-key-event'),
+      command(this.#texts.nextKeyEvent, 'next-key-event'),
     ];
     return openButtonMenu(button, [
-      command('Redo', 'redo'),
+      command(this.#texts.redo, 'redo'),
       ...(this.#stage ? [] : ofClock),
-      ...(app.canShow('seek') ? [command('Go to an event…', 'seek')] : []),
+      ...(app.canShow('seek') ? [command(this.#texts.seek, 'seek')] : []),
       ...this.#pageMenu().map((entry, at) => (at === 0 ? { ...entry, startsGroup: true } : entry)),
     ]);
   };

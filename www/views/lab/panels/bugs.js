@@ -6,6 +6,9 @@ import { continueWithout, restartWithout, suggestionFor } from '../../break-it/b
 import { RuleList } from '../../break-it/rule-list.js';
 import { listRules, rulesOffIn } from '../../break-it/rules.js';
 import { loadBreakStyles } from '../../../core/widgets/styles.js';
+import { feedbackAt } from '../model/feedback.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../break-it/rules.js').Rule} Rule */
 
@@ -26,6 +29,10 @@ export class BugsPanel {
     loadBreakStyles();
   }
 
+  get #texts() {
+    return panelTexts(this.#app.language.tag).bugs;
+  }
+
   focus() {
     /** @type {HTMLElement | null} */ (this.#host.querySelector('input'))?.focus();
   }
@@ -36,14 +43,15 @@ export class BugsPanel {
 
   #template() {
     const app = this.#app;
-    const { vocabulary } = app.session;
+    const vocabulary = vocabularyOf(app);
+    const texts = this.#texts;
     const rules = this.#rules.filter(({ protocol }) => protocol === vocabulary.protocol);
-    if (rules.length === 0) return html`<p class="muted">${vocabulary.title} has no rules to switch off.</p>`;
+    if (rules.length === 0) return html`<p class="muted">${texts.none({ protocol: vocabulary.title })}</p>`;
     const off = rulesOffIn(rules, app.session);
     const onSwitch = (/** @type {Rule} */ rule, /** @type {boolean} */ isOff) =>
       continueWithout(app, isOff ? [...off, rule] : off.filter((other) => other !== rule));
-    const allOn = html`<button type="button" class="link" @click=${() => app.injectBugs([])}>Switch all on</button>`;
-    const error = app.feedback('bugs');
+    const allOn = html`<button type="button" class="link" @click=${() => app.injectBugs([])}>${texts.allOn}</button>`;
+    const error = feedbackAt(app, 'bugs');
     return html`<div class="break-panel">
       ${error ? html`<p class="error" role="alert">${withCode(error)}</p>` : nothing}
       ${this.#list.template({ rules, off, onSwitch, buttons: (rule) => this.#buttons(rule, off) }, off.length > 0 ? allOn : nothing)}
@@ -62,9 +70,9 @@ export class BugsPanel {
     const button = (/** @type {string} */ label, /** @type {() => unknown} */ click) =>
       html`<button type="button" @click=${click}>${label}</button>`;
     return html`<div class="break-row">
-      ${button('Restart without it', () => restartWithout(app, [rule]))}
-      ${canFind ? button('Find a failing run', () => app.show('find', { mode: 'fuzz', bug: rule })) : nothing}
-      ${canFind && suggestionFor(app.session.wasm, rule) ? button('Explore from here', explore) : nothing}
+      ${button(this.#texts.restart, () => restartWithout(app, [rule]))}
+      ${canFind ? button(this.#texts.find, () => app.show('find', { mode: 'fuzz', bug: rule })) : nothing}
+      ${canFind && suggestionFor(app.session.wasm, rule) ? button(this.#texts.explore, explore) : nothing}
     </div>`;
   }
 }

@@ -5,11 +5,18 @@
 import { html, nothing, render } from 'lit-html';
 import { mainEventOf, wordEvent, wordViolation } from '../../diagram/event-words.js';
 import { ANNOUNCE_EVERY, eventsToAnnounce, nextCaption } from '../../../core/model/captions.js';
-import { capitalize, readableName } from '../../../core/model/format.js';
+import { capitalize } from '../../../core/model/format.js';
 import { reword } from '../../../core/model/names.js';
+import { joinSentences } from '../../../core/model/punctuation.js';
 import { lacksMajority } from '../../../core/model/selectors.js';
+import { guaranteeName, guaranteeStatement } from '../../../core/texts/violations.js';
+import { withMarkup } from '../../../core/texts/with-markup.js';
 import { citation } from '../../why/citation.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { feedbackAt } from '../model/feedback.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { lengthOf } from '../model/text-length.js';
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').EventLine} EventLine */
@@ -19,7 +26,7 @@ import { withCode } from '../../../core/widgets/code.js';
  *
  * @param {string} error
  */
-const errorDuration = (error) => 3000 + 70 * error.length;
+const errorDuration = (error) => 3000 + 70 * lengthOf(error);
 
 export class CaptionPanel {
   #host;
@@ -61,7 +68,7 @@ export class CaptionPanel {
     const event = this.#event;
     this.#announce(event, wall);
 
-    const error = this.#app.feedback('caption');
+    const error = feedbackAt(this.#app, 'caption');
     if (error !== this.#error.text) this.#error = { text: error, since: wall };
     const hasErrorExpired = error !== '' && wall - this.#error.since > errorDuration(error);
     // The next frame renders without the error.
@@ -86,7 +93,7 @@ export class CaptionPanel {
     }
 
     const { violation } = session.view;
-    if (violation) this.#violation ??= wordViolation(session, violation);
+    if (violation) this.#violation ??= wordViolation(session, violation, this.#app.language);
     else this.#violation = undefined;
 
     const caption = nextCaption(this.#caption, session.events, wall, player.isPlaying);
@@ -115,21 +122,22 @@ export class CaptionPanel {
    * @param {{ isStuck: boolean }} cluster whether too few servers run for a majority
    */
   #template(event, error, { isStuck }) {
-    const { session } = this.#app;
-    const { view, vocabulary } = session;
+    const { session, language } = this.#app;
+    const { tag } = language;
+    const { view } = session;
     const { violation } = view;
+    const texts = labTexts(tag).caption;
+    const announced = this.#announced.map((each) => wordEvent(session, each, language));
     const recoverButton = html`<button type="button" @click=${() => this.#app.run('recover-all')}>
-      ${view.nodes.length === 1 ? 'No server runs: restart it' : 'No majority is left: restart all servers'}
+      ${view.nodes.length === 1 ? texts.restartOne : texts.restartAll}
     </button>`;
-    return html`${violation ? violationTemplate(violation, this.#violation) : nothing}
+    return html`${violation ? violationTemplate(violation, this.#violation, tag) : nothing}
       <p class="caption ${event?.weight ?? ''}" ?hidden=${violation !== undefined}>
-        <span>${event ? wordEvent(session, event) : reword(vocabulary.sentence)}</span>
+        <span>${event ? wordEvent(session, event, language) : vocabularyOf(this.#app).sentence}</span>
         ${citation(event?.section ?? '')} ${isStuck ? recoverButton : nothing}
       </p>
       <p class="feedback" role="status">${withCode(error)}</p>
-      <p class="visually-hidden" aria-live="polite">
-        ${this.#announced.map((each) => wordEvent(session, each)).join(' ')}
-      </p>`;
+      <p class="visually-hidden" aria-live="polite">${joinSentences(announced, tag)}</p>`;
   }
 }
 
@@ -138,9 +146,13 @@ export class CaptionPanel {
  *
  * @param {import('../../../core/model/types.js').ViolationCard} violation
  * @param {string | undefined} told the sentence of the stage
+ * @param {string} tag
  */
-const violationTemplate = ({ invariant, sentence, section }, told) =>
-  html`<p class="caption violation" role="alert">
-    <span><strong>${told}</strong> ${capitalize(readableName(invariant))}: ${withCode(reword(sentence))}</span>
+function violationTemplate({ invariant, sentence, section }, told, tag) {
+  const name = capitalize(guaranteeName(invariant, tag));
+  const statement = withCode(guaranteeStatement(invariant, tag) ?? reword(sentence));
+  return html`<p class="caption violation" role="alert">
+    <span><strong>${told}</strong> ${withMarkup(labTexts(tag).caption.guarantee, { statement }, { name })}</span>
     ${citation(section)}
   </p>`;
+}

@@ -2,7 +2,6 @@
 
 import { findCauses } from '../../why/answer.js';
 import { Causes } from '../../why/causes.js';
-import { ENGLISH } from '../../../core/texts/languages.js';
 
 /** @import { Inquiry } from '../../why/inquiry.js' */
 
@@ -20,7 +19,7 @@ export class CausesPanel {
   constructor(host, app, stage) {
     this.#app = app;
     const onUpdate = (/** @type {Inquiry} */ inquiry) => this.#highlight(inquiry);
-    this.#causes = new Causes(host, app, { language: ENGLISH, signal: app.signal, stage, onUpdate });
+    this.#causes = new Causes(host, app, { language: app.language, signal: app.signal, stage, onUpdate });
   }
 
   /** @param {import('../../../core/session/panels.js').WhyRequest} [request] */

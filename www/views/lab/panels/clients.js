@@ -3,9 +3,14 @@
 import { html, nothing, render } from 'lit-html';
 import { findFreeClient } from '../../../core/model/clients.js';
 import { commandText, contentText } from '../../../core/model/commands.js';
-import { clientName } from '../../../core/model/names.js';
+import { localName } from '../../../core/model/names.js';
+import { labelText } from '../../../core/model/protocol-words.js';
+import { joinItems } from '../../../core/model/punctuation.js';
 import { displayName, findLastKey, suggestWrite } from '../../../core/model/selectors.js';
+import { choiceName } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { feedbackAt } from '../model/feedback.js';
+import { panelTexts } from '../texts/panels.js';
 import { describeStore } from './store.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -24,6 +29,14 @@ export class ClientsPanel {
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
+  }
+
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return panelTexts(this.#tag).clients;
   }
 
   /**
@@ -58,15 +71,16 @@ export class ClientsPanel {
 
   render() {
     const { view } = this.#app.session;
+    const { label, columns } = this.#texts;
     render(
       html`${this.#form()}
-        <div class="scroll" tabindex="0" role="group" aria-label="Clients and their requests">
+        <div class="scroll" tabindex="0" role="group" aria-label=${label}>
           <table class="plain clients">
             <thead>
               <tr>
-                <th scope="col"><span class="visually-hidden">client</span></th>
-                <th scope="col">waits for</th>
-                <th scope="col">last answer</th>
+                <th scope="col"><span class="visually-hidden">${columns.client}</span></th>
+                <th scope="col">${columns.waits}</th>
+                <th scope="col">${columns.answer}</th>
               </tr>
             </thead>
             <tbody>
@@ -82,6 +96,8 @@ export class ClientsPanel {
 
   #form() {
     const { view, vocabulary, wasm } = this.#app.session;
+    const texts = this.#texts;
+    const tag = this.#tag;
     const isRead = wasm.read_request(this.#field?.value ?? '')?.operation === 'get';
     const toggleTraffic = () => this.#app.apply('clients', `traffic ${view.traffic ? 'off' : 'on'}`);
     const targets = view.nodes.filter((node) => node.accepts_clients);
@@ -89,7 +105,7 @@ export class ClientsPanel {
       <div class="row">
         <input
           name="request"
-          aria-label="Request"
+          aria-label=${texts.request}
           aria-describedby="${this.#app.id}-request-forms"
           size="6"
           autocomplete="off"
@@ -97,43 +113,43 @@ export class ClientsPanel {
           spellcheck="false"
           @input=${() => this.render()}
         />
-        <select name="client" aria-label="Client">
-          <option value="">any client</option>
-          ${view.clients.map(({ id }) => html`<option value=${id}>${clientName(id)}</option>`)}
+        <select name="client" aria-label=${texts.client}>
+          <option value="">${texts.anyClient}</option>
+          ${view.clients.map(({ id }) => html`<option value=${id}>${localName(id, tag)}</option>`)}
         </select>
-        <select name="to" aria-label="Server">
-          <option value="">to leader</option>
-          ${targets.map(({ id, name }) => html`<option value=${id}>to ${name}</option>`)}
+        <select name="to" aria-label=${texts.server}>
+          <option value="">${texts.toLeader}</option>
+          ${targets.map(({ id, name }) => html`<option value=${id}>${texts.to({ name: localName(name, tag) })}</option>`)}
         </select>
       </div>
-      <p class="note" id="${this.#app.id}-request-forms">x=5 writes, x=? reads, delete x deletes</p>
+      <p class="note" id="${this.#app.id}-request-forms">${texts.forms}</p>
       <div class="row">
-        <button type="submit" class="primary">Send</button>
-        <select name="by" aria-label="How the cluster reads" ?hidden=${!isRead || vocabulary.reads.length === 0}>
-          <option value="">by default</option>
-          ${vocabulary.reads.map((method) => html`<option value=${method}>by ${method}</option>`)}
+        <button type="submit" class="primary">${texts.send}</button>
+        <select name="by" aria-label=${texts.reads} ?hidden=${!isRead || vocabulary.reads.length === 0}>
+          <option value="">${texts.byDefault}</option>
+          ${vocabulary.reads.map((method) => html`<option value=${method}>${texts.by({ method: choiceName(method, tag) })}</option>`)}
         </select>
         <button type="button" role="switch" class="switch" aria-checked=${view.traffic} @click=${toggleTraffic}>
-          Random traffic
+          ${texts.traffic}
         </button>
       </div>
-      <p class="error" role="alert">${withCode(this.#app.feedback('clients'))}</p>
+      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'clients'))}</p>
     </form>`;
   }
 
   /** @param {ClientCard} client */
   #row({ id, running, last, queued }) {
-    const target = running?.to && `at ${displayName(this.#app.session.view, running.to)}`;
-    const notes = [
-      target ?? (running?.busy ? 'rejected: the server is overloaded' : 'not sent yet'),
-      running && running.attempts > 1 && `attempt ${running.attempts}`,
-      queued > 0 && `${queued} more queued`,
-    ];
-    const state = running ? notes.filter(Boolean).join(', ') : 'nothing';
+    const texts = this.#texts.state;
+    const tag = this.#tag;
+    const target = running?.to && texts.at({ name: displayName(this.#app.session.view, running.to, tag) });
+    const notes = [target ?? (running?.busy ? texts.busy : texts.notSent)];
+    if (running && running.attempts > 1) notes.push(texts.attempt({ number: running.attempts }));
+    if (queued > 0) notes.push(texts.queued({ count: queued }));
+    const state = running ? joinItems(notes, tag) : texts.nothing;
     return html`<tr>
-      <th scope="row">${clientName(id)}</th>
+      <th scope="row">${localName(id, tag)}</th>
       <td>${running && contentText(running)} <span class="muted">${state}</span></td>
-      <td>${last ? html`${contentText(last)} → <b>${last.answer}</b>` : nothing}</td>
+      <td>${last ? html`${contentText(last)} → <b>${labelText(last.answer, tag, last.outcome)}</b>` : nothing}</td>
     </tr>`;
   }
 
@@ -142,10 +158,7 @@ export class ClientsPanel {
     const data = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     const text = (/** @type {string} */ name) => String(data.get(name) ?? '').trim();
     const request = this.#app.session.wasm.read_request(text('request'));
-    if (!request) {
-      const advice = 'Try x=5, x=? or delete x. Keys and values must be single words.';
-      return this.#app.setFeedback('clients', `“${text('request')}” is not a valid request. ${advice}`);
-    }
+    if (!request) return this.#app.setFeedback('clients', this.#texts.invalid({ text: text('request') }));
     // What is typed wins over what is chosen in the lists.
     const client = request.client ?? (text('client') || findFreeClient(this.#app.session.view));
     const target = request.to ?? text('to');

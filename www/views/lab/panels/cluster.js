@@ -6,17 +6,17 @@
 import { html, nothing, render } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { capitalize } from '../../../core/model/format.js';
-import { reword } from '../../../core/model/names.js';
+import { joinSentences } from '../../../core/model/punctuation.js';
 import { keptSettings } from '../../../core/model/selectors.js';
+import { localVocabulary } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { focusedElement } from '../../../core/widgets/focus.js';
 import { sizesBeside } from '../model/compared-sizes.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').Settings} Settings */
-
-const COMPARISON_NOTE =
-  'The others get the same size, clients and seed, and each fault by role. Only the Ring draws them.';
 
 export class ClusterPanel {
   #host;
@@ -38,6 +38,14 @@ export class ClusterPanel {
     this.#stage = stage;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return panelTexts(this.#tag).cluster;
+  }
+
   /** @param {{ field?: string }} [request] */
   focus({ field = 'protocol' } = {}) {
     /** @type {HTMLElement | null} */ (this.#host.querySelector(`[name="${field}"]`))?.focus();
@@ -45,25 +53,29 @@ export class ClusterPanel {
 
   render() {
     const { session, compared } = this.#app;
-    const { protocols, vocabulary, runId } = session;
+    const { runId } = session;
+    const texts = this.#texts;
+    const vocabulary = vocabularyOf(this.#app);
+    const protocols = session.protocols.map((card) => localVocabulary(card, this.#tag));
     if (this.#error?.runId !== runId) this.#error = undefined;
     const others = protocols.filter(({ protocol }) => protocol !== vocabulary.protocol);
     const choices = (/** @type {string | undefined} */ taken) => [
-      { protocol: '', title: 'nothing' },
+      { protocol: '', title: texts.nothing },
       ...others.filter(({ protocol }) => protocol !== taken),
     ];
+    const notes = [vocabulary.sentence, ...(compared.length > 0 ? [texts.comparison] : [])];
     render(
       html`<form class="fields" novalidate @submit=${this.#submit}>
-        ${this.#protocolField('Protocol', 'protocol', protocols, vocabulary.protocol)} ${this.#numberFields()}
-        ${this.#stage?.isVisible ? this.#ringOffer() : this.#protocolField('Compare with', 'beside', choices(compared[1]), compared[0])}
-        ${compared.length > 0 ? this.#protocolField('And with', 'beside', choices(compared[0]), compared[1]) : nothing}
+        ${this.#protocolField(texts.protocol, 'protocol', protocols, vocabulary.protocol)} ${this.#numberFields()}
+        ${this.#stage?.isVisible ? this.#ringOffer() : this.#protocolField(texts.compareWith, 'beside', choices(compared[1]), compared[0])}
+        ${compared.length > 0 ? this.#protocolField(texts.andWith, 'beside', choices(compared[0]), compared[1]) : nothing}
         <div class="row">
-          <button type="button" @click=${this.#chooseRandomSeed}>Random seed</button>
-          <button type="submit">Start over</button>
-          ${this.#app.canShow('type-logs') ? html`<button type="button" @click=${this.#typeLogs}>Type logs…</button>` : nothing}
+          <button type="button" @click=${this.#chooseRandomSeed}>${texts.randomSeed}</button>
+          <button type="submit">${texts.start}</button>
+          ${this.#app.canShow('type-logs') ? html`<button type="button" @click=${this.#typeLogs}>${texts.typeLogs}</button>` : nothing}
         </div>
         <p id="${this.#app.id}-settings-error" class="error" role="alert">${withCode(this.#error?.text ?? '')}</p>
-        <p class="note">${reword(vocabulary.sentence)} ${compared.length > 0 ? COMPARISON_NOTE : nothing}</p>
+        <p class="note">${joinSentences(notes, this.#tag)}</p>
       </form>`,
       this.#host,
     );
@@ -77,7 +89,7 @@ export class ClusterPanel {
       this.focus({ field: 'beside' });
     };
     return html`<div class="row">
-      <button type="button" name="beside" @click=${accept}>Compare protocols in the Ring</button>
+      <button type="button" name="beside" @click=${accept}>${this.#texts.compareInRing}</button>
     </div>`;
   }
 
@@ -102,18 +114,19 @@ export class ClusterPanel {
 
   /** A field keeps what the user types until a new run starts, or its own value changes. */
   #numberFields() {
-    const { vocabulary, settings, view, runId } = this.#app.session;
+    const { settings, view, runId } = this.#app.session;
+    const vocabulary = vocabularyOf(this.#app);
     const counts = vocabulary.counts.map((count) => ({ ...count, value: settings[count.name] ?? count.value }));
     // The first count is that of the servers, and more may have started since the run began.
     if (vocabulary.can_add_nodes) counts[0].value = view.nodes.length;
     // A seed can have more digits than a field for numbers keeps.
-    const seed = { name: 'seed', label: 'seed', min: undefined, max: undefined, value: view.seed };
+    const seed = { name: 'seed', label: this.#texts.seed, min: undefined, max: undefined, value: view.seed };
     return repeat(
       [...counts, seed],
       ({ name, value }) => `${runId} ${name} ${value}`,
       ({ name, label, min, max, value }) =>
         html`<label
-          >${capitalize(reword(label))}
+          >${capitalize(label)}
           <input
             type=${name === 'seed' ? 'text' : 'number'}
             inputmode="numeric"
@@ -177,16 +190,16 @@ export class ClusterPanel {
     const data = new FormData(form);
     /** @type {Settings} */
     const settings = { protocol: session.vocabulary.protocol, ...keptSettings(session) };
-    for (const { name, label, min, max } of session.vocabulary.counts) {
+    for (const { name, label, min, max } of vocabularyOf(this.#app).counts) {
       const text = String(data.get(name) ?? '').trim();
       const number = text === '' ? NaN : Number(text);
       if (!Number.isInteger(number) || number < min || number > max) {
-        return this.#fail(name, `Enter the number of ${reword(label)}: ${min === max ? min : `${min} to ${max}`}.`);
+        return this.#fail(name, this.#texts.badCount({ things: label, min, max, isFixed: min === max }));
       }
       settings[name] = number;
     }
     const seed = String(data.get('seed') ?? '').trim();
-    if (!/^\d+$/.test(seed)) return this.#fail('seed', 'Seed must be a non-negative integer.');
+    if (!/^\d+$/.test(seed)) return this.#fail('seed', this.#texts.badSeed);
     const active = focusedElement();
     const focused = active?.localName === 'input' && active.getAttribute('name');
     if (!(await this.#app.start({ ...settings, seed }))) return this.#fail('seed', this.#app.feedback('header'));

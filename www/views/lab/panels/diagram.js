@@ -1,7 +1,6 @@
 // The space-time diagram of the run, with the playhead of the timeline.
 
 import { Diagram } from '../../diagram/diagram.js';
-import { ENGLISH } from '../../../core/texts/languages.js';
 import { travelAndShow } from '../model/hand-over.js';
 import { seenEnd } from '../model/seen-end.js';
 import { headFrame } from '../ring/scene.js';
@@ -17,7 +16,7 @@ export class DiagramPanel extends Diagram {
     super(host, {
       app,
       signal,
-      language: ENGLISH,
+      language: app.language,
       playhead: () => ({
         step: session.view.steps,
         time: player.now,

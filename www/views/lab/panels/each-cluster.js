@@ -2,6 +2,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { appsOnScreen } from '../model/compared-apps.js';
+import { vocabularyOf } from '../model/local-words.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('./index.js').Panel<any>} Panel */
@@ -32,7 +33,7 @@ export class EachCluster {
   render() {
     const apps = appsOnScreen(this.#app);
     const template = (/** @type {App} */ app) => {
-      const title = apps.length > 1 ? html`<h3 class="cluster-name">${app.session.vocabulary.title}</h3>` : nothing;
+      const title = apps.length > 1 ? html`<h3 class="cluster-name">${vocabularyOf(app).title}</h3>` : nothing;
       return html`${title}${this.#partOf(app).element}`;
     };
     render(apps.map(template), this.#host);

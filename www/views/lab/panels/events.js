@@ -10,6 +10,7 @@ import { formatMoment } from '../../../core/model/format.js';
 import { watchSize } from '../../../core/widgets/resize.js';
 import { travelAndShow } from '../model/hand-over.js';
 import { stepOfEvent } from '../model/event-step.js';
+import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').EventLine} EventLine */
@@ -51,14 +52,17 @@ export class EventsPanel {
   }
 
   render() {
-    const { session } = this.#app;
+    const { session, language } = this.#app;
     const { events, runId } = session;
+    const texts = panelTexts(language.tag).events;
     if (this.#runId !== runId) {
       this.#runId = runId;
       this.#rowLimit = ROWS_PER_FRAME;
       requestAnimationFrame(() => this.#addRows());
     }
-    const matching = filterEvents(events, this.#showsDetails, this.#query, (event) => wordEvent(session, event));
+    const matching = filterEvents(events, this.#showsDetails, this.#query, (event) =>
+      wordEvent(session, event, language),
+    );
     const found = this.#skipUnreadable(matching);
     const shown = found.slice(-this.#rowLimit);
     this.#hasMoreRows = found.length > shown.length;
@@ -72,16 +76,16 @@ export class EventsPanel {
     };
     render(
       html`<div class="row">
-          <input type="search" aria-label="Filter" placeholder="Filter" size="8" @input=${filter} />
+          <input type="search" aria-label=${texts.filter} placeholder=${texts.filter} size="8" @input=${filter} />
           <button type="button" role="switch" class="switch" aria-checked=${this.#showsDetails} @click=${toggleDetails}>
-            Details
+            ${texts.details}
           </button>
         </div>
         <ol
           class="events scroll follows-end"
           tabindex="0"
-          aria-label="Events"
-          aria-description="Up and down choose an event, and Enter goes to its step."
+          aria-label=${texts.label}
+          aria-description=${texts.keys}
           @scroll=${this.#handleScroll}
           @keydown=${moveFocus}
         >
@@ -90,7 +94,7 @@ export class EventsPanel {
             (event) => `${runId} ${event.number}`,
             (event) => this.#row(event),
           )}
-          ${shown.length === 0 ? html`<li class="muted">${events.length === 0 ? 'No events yet' : 'No event matches'}</li>` : nothing}
+          ${shown.length === 0 ? html`<li class="muted">${events.length === 0 ? texts.none : texts.noMatch}</li>` : nothing}
         </ol>`,
       this.#host,
     );
@@ -120,7 +124,7 @@ export class EventsPanel {
   #row(event) {
     const { number, at, section, weight } = event;
     const isCause = this.#app.causes?.numbers.has(number);
-    const sentence = wordEvent(this.#app.session, event);
+    const sentence = wordEvent(this.#app.session, event, this.#app.language);
     const handleClick = (/** @type {MouseEvent} */ { detail }) => {
       // Selecting a sentence to copy it ends with a click, too. A key counts no clicks.
       const isSelecting = detail > 0 && getSelection()?.type === 'Range';

@@ -10,6 +10,8 @@ import { searchProgress } from '../../break-it/search-progress.js';
 import { Search } from '../../break-it/search.js';
 import { brokenTitle, runTitle } from '../../break-it/words.js';
 import { loadBreakStyles } from '../../../core/widgets/styles.js';
+import { feedbackAt } from '../model/feedback.js';
+import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../break-it/counterexample.js').Counterexample} Counterexample */
 
@@ -37,6 +39,10 @@ export class FindPanel {
     loadBreakStyles();
   }
 
+  get #texts() {
+    return panelTexts(this.#app.language.tag).find;
+  }
+
   /** @param {import('../../../core/session/panels.js').SearchRequest} [request] */
   focus({ mode, bug, invariant } = {}) {
     const search = this.#search;
@@ -60,14 +66,14 @@ export class FindPanel {
     const search = this.#search;
     const { session } = this.#app;
     search.rules = rulesOffIn(this.#rules, session);
-    const subject = runTitle(search.subject?.rules ?? search.rules) || 'With all rules on, no guarantee should break';
+    const subject = runTitle(search.subject?.rules ?? search.rules) || this.#texts.allOn;
     render(
       html`<div class="break-panel">
         <div class="break-row">
           ${methodSelect(METHODS, search.method, (method) => this.#choose(method))}
           ${searchButton(search, (go) => go())}
         </div>
-        <p class="muted">${subject}.</p>
+        <p class="muted">${this.#texts.sentence({ text: subject })}</p>
         <div class="break-row search-progress">${searchProgress(search)}</div>
         ${search.found ? this.#result(search.found) : nothing} ${searchOptions(search, this.#app.id)}
       </div>`,
@@ -79,11 +85,11 @@ export class FindPanel {
   #result(found) {
     const { subject } = this.#search;
     const isBranch = subject?.method === 'here' && subject.runId === this.#app.session.runId;
-    const error = this.#app.feedback('find');
-    return html`<section aria-label="Result">
-      <p><strong class="failed">${brokenTitle(found.invariant)}.</strong></p>
+    const error = feedbackAt(this.#app, 'find');
+    return html`<section aria-label=${this.#texts.result}>
+      <p><strong class="failed">${this.#texts.sentence({ text: brokenTitle(found.invariant) })}</strong></p>
       <button type="button" class="primary" @click=${() => (isBranch ? this.#openBranch(found) : this.#open(found))}>
-        ${isBranch ? 'Open as a branch' : 'Open this run'}
+        ${isBranch ? this.#texts.openBranch : this.#texts.open}
       </button>
       ${error ? html`<p class="error" role="alert">${withCode(error)}</p>` : nothing}
     </section>`;

@@ -2,18 +2,20 @@
 // other.
 
 import { html, nothing, render } from 'lit-html';
-import { capitalize, formatCount, formatMoment, readableName } from '../../../core/model/format.js';
+import { capitalize, formatMoment } from '../../../core/model/format.js';
 import { guaranteeRows, guaranteeSummary } from '../model/guarantees.js';
 import { reword, rewordValue } from '../../../core/model/names.js';
 import { displayName } from '../../../core/model/selectors.js';
+import { guaranteeName, guaranteeStatement } from '../../../core/texts/violations.js';
 import { citation } from '../../why/citation.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { checkNote } from '../model/local-facts.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { stateTexts } from '../texts/state.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../model/guarantees.js').GuaranteeRow} GuaranteeRow */
 /** @typedef {import('../../../core/model/types.js').ViolationCard} ViolationCard */
-
-const STATE_CLASSES = { broken: 'broken', 'not fully checked': 'unchecked', holds: 'intact' };
 
 export class GuaranteesPanel {
   #host;
@@ -28,13 +30,21 @@ export class GuaranteesPanel {
     this.#app = app;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return stateTexts(this.#tag).guarantees;
+  }
+
   render() {
     const { session } = this.#app;
     const rows = guaranteeRows(session.invariants(), session.gaps());
     const isBroken = rows.some(({ state }) => state === 'broken');
     render(
       html`<div class="guarantees">
-        <p class=${isBroken ? 'error' : 'muted'} role="status">${guaranteeSummary(rows)}</p>
+        <p class=${isBroken ? 'error' : 'muted'} role="status">${guaranteeSummary(rows, this.#tag)}</p>
         <ul>
           ${rows.map((row) => this.#row(row))}
         </ul>
@@ -45,56 +55,61 @@ export class GuaranteesPanel {
 
   /** @param {GuaranteeRow} row */
   #row({ invariant, state, check, gaps }) {
-    const name = capitalize(readableName(invariant));
+    const texts = this.#texts;
+    const name = capitalize(guaranteeName(invariant, this.#tag));
+    const statement = check && (guaranteeStatement(invariant, this.#tag) ?? reword(check.sentence));
     const canExplore = check && !check.violation && this.#app.canShow('find');
     const explore = () => this.#app.show('find', { mode: 'explore', invariant });
-    const until = check?.violation ? ', until it broke' : '';
-    return html`<li class=${STATE_CLASSES[state]}>
+    const checked = check && texts.checked({ count: check.checked, isBroken: state === 'broken' });
+    return html`<li class=${state}>
       <p>
-        <b>${name}</b> <span class="state">${state}</span>
-        ${check ? html`<span class="note">checked ${formatCount(check.checked, 'time')}${until}</span>` : nothing}
+        <b>${name}</b> <span class="state">${texts.states[state]}</span>
+        ${check ? html`<span class="note">${checked}</span>` : nothing}
         ${
           canExplore
-            ? html`<button type="button" class="link" aria-label="${name}: explore from here" @click=${explore}>
-                Explore from here
+            ? html`<button type="button" class="link" aria-label=${texts.exploreOne({ name })} @click=${explore}>
+                ${texts.explore}
               </button>`
             : nothing
         }
       </p>
-      ${check ? html`<p class="note">${withCode(reword(check.sentence))} ${citation(check.section)}</p>` : nothing}
-      ${gaps.map((text) => html`<p>${withCode(reword(text))}</p>`)}
+      ${check ? html`<p class="note">${withCode(statement ?? '')} ${citation(check.section)}</p>` : nothing}
+      ${gaps.map(({ text }) => html`<p>${withCode(reword(checkNote(text, this.#tag)))}</p>`)}
       ${check?.violation ? this.#violation(check.violation) : nothing}
     </li>`;
   }
 
   /** @param {ViolationCard} violation */
   #violation({ text, claims, at, steps }) {
-    const { view, vocabulary } = this.#app.session;
+    const { view } = this.#app.session;
+    const texts = this.#texts;
     const goThere = () => this.#app.seekStep(steps);
     return html`<p>
-        ${withCode(reword(text))}.
+        ${withCode(texts.violation({ text: reword(text) }))}
         ${
           view.steps === steps
-            ? html`<span class="muted">This is the moment.</span>`
-            : html`<button type="button" class="link" @click=${goThere}>Go to ${formatMoment(at)}</button>`
+            ? html`<span class="muted">${texts.isNow}</span>`
+            : html`<button type="button" class="link" @click=${goThere}>
+                ${texts.goTo({ time: formatMoment(at) })}
+              </button>`
         }
       </p>
       <table class="plain">
         <caption class="visually-hidden">
-          Contradicting facts
+          ${texts.facts}
         </caption>
         <thead>
           <tr>
-            <th scope="col">server</th>
-            <th scope="col">${vocabulary.slot}</th>
-            <th scope="col">fact</th>
+            <th scope="col">${stateTexts(this.#tag).server}</th>
+            <th scope="col">${vocabularyOf(this.#app).slot}</th>
+            <th scope="col">${texts.fact}</th>
           </tr>
         </thead>
         <tbody>
           ${claims.map(
             ({ node, slot, value }) =>
               html`<tr>
-                <th scope="row">${node ? displayName(view, node) : '–'}</th>
+                <th scope="row">${node ? displayName(view, node, this.#tag) : '–'}</th>
                 <td>${slot ?? '–'}</td>
                 <td>${withCode(rewordValue(value))}</td>
               </tr>`,

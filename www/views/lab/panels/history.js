@@ -7,7 +7,7 @@ import { WorkerJob } from '../../../core/session/job.js';
 import { barClasses, barShapes, chartTemplate } from '../../diagram/request-bars.js';
 import { commandText } from '../../../core/model/commands.js';
 import { formatMoment } from '../../../core/model/format.js';
-import { clientName, reword } from '../../../core/model/names.js';
+import { localName, reword } from '../../../core/model/names.js';
 import {
   PAGE_SIZE,
   describeVerdict,
@@ -16,6 +16,8 @@ import {
   nowPosition,
 } from '../../../core/model/request-chart.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { checkNote } from '../model/local-facts.js';
+import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/request-chart.js').Bar} Bar */
@@ -27,17 +29,14 @@ const CHECK_EVERY = 1000;
 /** The pause between two checks is at least this many times as long as a check. */
 const PAUSE_FACTOR = 4;
 
-const VERDICTS = {
-  linearizable: { mark: '✓', name: 'linearizable' },
-  not_linearizable: { mark: '✗', name: 'not linearizable' },
-  undecided: { mark: '?', name: 'undecided' },
-};
+const VERDICT_MARKS = { linearizable: '✓', not_linearizable: '✗', undecided: '?' };
 
 /**
  * @param {LinearizabilityReport} report
+ * @param {string} tag
  * @returns {LinearizabilityReport}
  */
-function withPageNames(report) {
+function withPageNames(report, tag) {
   const { requests, keys } = report;
   /**
    * A key and its values.
@@ -47,7 +46,7 @@ function withPageNames(report) {
   const wordsOf = (own) => own.requests.flatMap((index) => requests[index].text.split(' ').slice(1));
   return {
     ...report,
-    requests: requests.map((each) => ({ ...each, client: clientName(each.client), text: commandText(each.text) })),
+    requests: requests.map((each) => ({ ...each, client: localName(each.client, tag), text: commandText(each.text) })),
     keys: keys.map((each) => ({ ...each, why: each.why && reword(each.why, wordsOf(each)) })),
   };
 }
@@ -86,11 +85,19 @@ export class HistoryPanel {
     app.signal.addEventListener('abort', () => this.#job.terminate());
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return panelTexts(this.#tag).history;
+  }
+
   #handleReport() {
     const { status: report, isRunning } = this.#job;
     if (report && !isRunning) {
       const before = this.#result && this.#shownKey(this.#result.report)?.key;
-      this.#result = { report: withPageNames(report), branch: this.#checkedBranch };
+      this.#result = { report: withPageNames(report, this.#tag), branch: this.#checkedBranch };
       if (this.#shownKey(report)?.key !== before) this.#chooseKey(undefined);
     }
     this.render();
@@ -141,8 +148,8 @@ export class HistoryPanel {
     const report = this.#result?.report;
     render(
       html`${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
-      ${report ? this.#template(report) : html`<p class="muted">${error ? '' : 'Checking the history…'}</p>`}
-      ${this.#app.canShow('check') ? html`<p><button type="button" class="link" @click=${() => this.#app.show('check')}>Check the history of a real system…</button></p>` : nothing}`,
+      ${report ? this.#template(report) : html`<p class="muted">${error ? '' : this.#texts.checking}</p>`}
+      ${this.#app.canShow('check') ? html`<p><button type="button" class="link" @click=${() => this.#app.show('check')}>${this.#texts.checkReal}</button></p>` : nothing}`,
       this.#host,
     );
     this.#scrollIntoView();
@@ -165,15 +172,15 @@ export class HistoryPanel {
   /** @param {LinearizabilityReport} report */
   #template(report) {
     const shown = this.#shownKey(report);
-    if (!shown) return html`<p class="muted">No client has sent a request yet.</p>`;
+    if (!shown) return html`<p class="muted">${this.#texts.none}</p>`;
     const isRefused = shown.verdict === 'not_linearizable';
-    return html`<div class="row key-buttons" role="group" aria-label="Keys">
-        <span class="muted">key</span>
+    return html`<div class="row key-buttons" role="group" aria-label=${this.#texts.keys}>
+        <span class="muted">${this.#texts.key}</span>
         ${report.keys.map((keyReport) => this.#keyButton(keyReport, keyReport === shown))}
       </div>
       <p class="verdict ${shown.verdict}" role="status">
-        <strong>${withCode(describeVerdict(shown))}</strong>
-        ${isRefused && report.not_guaranteed_because ? html`<span class="muted">The current options allow this: ${report.not_guaranteed_because}.</span>` : nothing}
+        <strong>${withCode(describeVerdict(shown, this.#tag))}</strong>
+        ${isRefused && report.not_guaranteed_because ? html`<span class="muted">${this.#texts.allowed({ reason: checkNote(report.not_guaranteed_because, this.#tag) })}</span>` : nothing}
       </p>
       ${this.#chartTemplate(report, shown)} ${this.#requestTemplate(report, shown)}`;
   }
@@ -183,19 +190,13 @@ export class HistoryPanel {
    * @param {boolean} isShown
    */
   #keyButton({ key, verdict, requests }, isShown) {
-    const { mark, name } = VERDICTS[verdict];
+    const label = this.#texts.keyButton({ key, verdict: this.#texts.verdicts[verdict], count: requests.length });
     const choose = () => {
       this.#chooseKey(key);
       this.render();
     };
-    return html`<button
-      type="button"
-      class=${verdict}
-      aria-pressed=${isShown}
-      aria-label="${key}: ${name}, ${requests.length} requests"
-      @click=${choose}
-    >
-      ${key} <b aria-hidden="true">${mark}</b>
+    return html`<button type="button" class=${verdict} aria-pressed=${isShown} aria-label=${label} @click=${choose}>
+      ${key} <b aria-hidden="true">${VERDICT_MARKS[verdict]}</b>
     </button>`;
   }
 
@@ -205,13 +206,13 @@ export class HistoryPanel {
    */
   #chartTemplate(report, shown) {
     const from = this.#pageStart ?? firstOnPage(shown);
-    const chart = layoutRequests(report, shown, from);
+    const chart = layoutRequests(report, shown, from, this.#tag);
     const now = nowPosition(chart, this.#app.session.view.steps);
     const chosen = chart.bars.find(({ index }) => index === this.#chosenRequest);
     const tabStop = (chosen ?? chart.bars[0])?.index;
     const bars = chart.bars.map((bar) => this.#bar(bar, bar.index === tabStop));
     return html`${shown.requests.length > PAGE_SIZE ? this.#pageButtons(from, shown.requests.length) : nothing}
-    ${chartTemplate(chart, bars, { label: `Requests for ${shown.key}, in order`, now, onKey: this.#handleKey })}`;
+    ${chartTemplate(chart, bars, { label: this.#texts.chart({ key: shown.key }), now, onKey: this.#handleKey })}`;
   }
 
   /**
@@ -228,11 +229,11 @@ export class HistoryPanel {
     const next = from + PAGE_SIZE;
     return html`<div class="row page-buttons">
       <button type="button" ?disabled=${from === 0} @click=${() => turnTo(Math.max(0, from - PAGE_SIZE))}>
-        Earlier
+        ${this.#texts.earlier}
       </button>
-      <span>${from + 1} to ${Math.min(total, next)} of ${total}</span>
+      <span>${this.#texts.page({ first: from + 1, last: Math.min(total, next), total })}</span>
       <button type="button" ?disabled=${next >= total} @click=${() => turnTo(Math.min(total - PAGE_SIZE, next))}>
-        Later
+        ${this.#texts.later}
       </button>
     </div>`;
   }
@@ -265,13 +266,17 @@ export class HistoryPanel {
   #requestTemplate({ requests }, shown) {
     const index = this.#chosenRequest;
     if (index === undefined || !shown.requests.includes(index)) {
-      return html`<p class="note">The numbers are the order on one server. Click a bar to go to its request.</p>`;
+      return html`<p class="note">${this.#texts.note}</p>`;
     }
     const { client, text, asked, ended } = requests[index];
-    const button = (/** @type {string} */ label, /** @type {{ steps: number, at: number }} */ { steps, at }) =>
-      html`<button type="button" @click=${() => this.#app.seekStep(steps)}>${label} at ${formatMoment(at)}</button>`;
+    const { sentAt, answeredAt } = this.#texts;
+    /** @type {(label: typeof sentAt, moment: { steps: number, at: number }) => unknown} */
+    const button = (label, { steps, at }) =>
+      html`<button type="button" @click=${() => this.#app.seekStep(steps)}>
+        ${label({ time: formatMoment(at) })}
+      </button>`;
     return html`<p class="row chosen-request">
-      <b>${client} ${text}</b> ${button('Sent', asked)} ${ended ? button('Answered', ended) : nothing}
+      <b>${client} ${text}</b> ${button(sentAt, asked)} ${ended ? button(answeredAt, ended) : nothing}
     </p>`;
   }
 

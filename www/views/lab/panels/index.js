@@ -7,17 +7,17 @@
 // 2. Add its name to `SectionRequests` in `www/core/session/panels.js`, with the argument type of its `focus` method,
 //    or `undefined` if it takes none.
 // 3. Add it to `SECTIONS` below, with that name as its `id`, and choose its tab. The summary shown while it is
-//    collapsed belongs in `www/views/lab/model/summaries.js`.
+//    collapsed belongs in `www/views/lab/model/summaries.js`, and its title in `www/views/lab/texts/lab.js`.
 // 4. Add the name to "Tabs and sections" in `docs/page/lab.md`. `tests/e2e/lab.spec.js` tests each name.
 // 5. Run `./build.sh test tsc unit`, and then `playwright test -c tests accessibility`, which opens every panel.
 //
-// Reuse the styles in `www/views/lab/styles/panels.css` and `www/core/styles/tables.css`, and pass any text from the
-// simulator through `reword` in `www/core/model/names.js`.
+// Reuse the styles in `www/views/lab/styles/panels.css` and `www/core/styles/tables.css`. Its texts belong in a catalog
+// in `www/views/lab/texts/`, and `www/views/lab/model/local-words.js` has the words of the protocol.
 
 import { thingName } from '../../../core/model/labels.js';
-import { readReport } from '../../why/report.js';
 import { loadPlotStyles } from '../../../core/widgets/styles.js';
 import * as summaries from '../model/summaries.js';
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../story/player.js').StoryPlayer} Stage */
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -36,9 +36,9 @@ import * as summaries from '../model/summaries.js';
  * @typedef {object} NamedSectionInfo
  * @property {Name} id the name in `App.show`
  * @property {string} [panel] the name in the option `panels`, if that is not the ID
- * @property {keyof typeof TABS} tab
- * @property {string | ((app: App) => string)} title
- * @property {(session: App['session']) => string} [summary] what it says while it is folded
+ * @property {TabName} tab
+ * @property {(app: App) => string | undefined} [title] in place of the one that the catalog has for its ID
+ * @property {(app: App) => string} [summary] what it says while it is folded
  * @property {() => Promise<new (host: HTMLElement, app: App, stage?: Stage) => Panel<SectionRequests[Name]>>} load
  * @property {boolean} [isOpen] whether it starts unfolded
  * @property {boolean} [isPerCluster] whether a comparison repeats it for each cluster
@@ -53,15 +53,13 @@ import * as summaries from '../model/summaries.js';
  * @typedef {{ [Name in SectionName]: NamedSectionInfo<Name> }[SectionName]} SectionInfo
  */
 
-/** The label of each tab, by its name in the address. */
-export const TABS = { state: 'State', events: 'Events', clients: 'Clients', setup: 'Setup', why: 'Why?' };
+/** @typedef {keyof ReturnType<typeof labTexts>['tabs']} TabName its name in the address */
 
 /** @type {SectionInfo[]} */
 export const SECTIONS = [
   {
     id: 'stores',
     tab: 'state',
-    title: 'Servers',
     summary: summaries.servers,
     load: async () => (await import('./servers.js')).ServersPanel,
     isPerCluster: true,
@@ -70,14 +68,14 @@ export const SECTIONS = [
   {
     id: 'inspector',
     tab: 'state',
-    title: ({ selection, session }) => (selection ? `Selected: ${thingName(selection, session.view)}` : 'Details'),
+    title: ({ selection, session, language: { tag } }) =>
+      selection && labTexts(tag).selected({ thing: thingName(selection, session.view, tag) }),
     load: async () => (await import('./inspector.js')).InspectorPanel,
     isOpen: true,
   },
   {
     id: 'log',
     tab: 'state',
-    title: 'Logs as a table',
     summary: summaries.logs,
     load: async () => (await import('./log.js')).LogPanel,
     isPerCluster: true,
@@ -85,7 +83,6 @@ export const SECTIONS = [
   {
     id: 'checks',
     tab: 'state',
-    title: 'Guarantees',
     summary: summaries.guarantees,
     load: async () => (await import('./guarantees.js')).GuaranteesPanel,
     isPerCluster: true,
@@ -93,14 +90,12 @@ export const SECTIONS = [
   {
     id: 'legend',
     tab: 'state',
-    title: 'Legend',
     load: async () => (await import('./legend.js')).LegendPanel,
     isExtra: true,
   },
   {
     id: 'events',
     tab: 'events',
-    title: 'List',
     summary: summaries.events,
     load: async () => (await import('./events.js')).EventsPanel,
     isOpen: true,
@@ -108,28 +103,24 @@ export const SECTIONS = [
   {
     id: 'diagram',
     tab: 'events',
-    title: 'Diagram',
     load: async () => (await import('./diagram.js')).DiagramPanel,
     isExtra: true,
   },
   {
     id: 'script',
     tab: 'events',
-    title: 'Script',
     summary: summaries.script,
     load: async () => (await import('./script.js')).ScriptPanel,
   },
   {
     id: 'plots',
     tab: 'events',
-    title: 'Plots',
-    summary: () => 'messages, commits, latency',
+    summary: summaries.plots,
     load: async () => (await Promise.all([import('./plots.js'), loadPlotStyles()]))[0].PlotsPanel,
   },
   {
     id: 'clients',
     tab: 'clients',
-    title: 'Requests',
     summary: summaries.requests,
     load: async () => (await import('./clients.js')).ClientsPanel,
     isOpen: true,
@@ -138,14 +129,12 @@ export const SECTIONS = [
   {
     id: 'history',
     tab: 'clients',
-    title: 'History',
     summary: summaries.history,
     load: async () => (await import('./history.js')).HistoryPanel,
   },
   {
     id: 'rules',
     tab: 'setup',
-    title: 'Options',
     summary: summaries.options,
     load: async () => (await import('./options.js')).OptionsPanel,
     isOpen: true,
@@ -153,7 +142,6 @@ export const SECTIONS = [
   {
     id: 'header',
     tab: 'setup',
-    title: 'Cluster',
     summary: summaries.cluster,
     load: async () => (await import('./cluster.js')).ClusterPanel,
     isOpen: true,
@@ -162,7 +150,6 @@ export const SECTIONS = [
   {
     id: 'network',
     tab: 'setup',
-    title: 'Network',
     summary: summaries.network,
     load: async () => (await import('./network.js')).NetworkPanel,
     loadsEarly: true,
@@ -171,7 +158,6 @@ export const SECTIONS = [
     id: 'members',
     panel: 'rules',
     tab: 'setup',
-    title: 'Members',
     summary: summaries.members,
     load: async () => (await import('./members.js')).MembersPanel,
     applies: ({ vocabulary }) => vocabulary.membership_labels.length > 0,
@@ -179,14 +165,12 @@ export const SECTIONS = [
   {
     id: 'bugs',
     tab: 'setup',
-    title: 'Injected bugs',
     summary: summaries.bugs,
     load: async () => (await import('./bugs.js')).BugsPanel,
   },
   {
     id: 'find',
     tab: 'setup',
-    title: 'Find bugs',
     load: async () => (await import('./find.js')).FindPanel,
     isExtra: true,
   },
@@ -194,18 +178,13 @@ export const SECTIONS = [
     id: 'causes',
     panel: 'inspector',
     tab: 'why',
-    title: 'Causes',
     load: async () => (await import('./causes.js')).CausesPanel,
     isOpen: true,
   },
   {
     id: 'figure-2',
     tab: 'why',
-    title: 'Rules',
-    summary: ({ view }) => {
-      const report = readReport(view.rules);
-      return report ? `just fired on ${report.node}` : 'Figure 2 of the paper';
-    },
+    summary: summaries.rules,
     load: async () => (await import('./rules.js')).LabRulesPanel,
   },
 ];

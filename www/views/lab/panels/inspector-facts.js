@@ -3,12 +3,18 @@
 import { html, nothing } from 'lit-html';
 import { contentText } from '../../../core/model/commands.js';
 import { epochClass } from '../../../core/model/epoch-colors.js';
-import { formatCount, formatDuration, formatMoment } from '../../../core/model/format.js';
+import { formatDuration, formatMoment } from '../../../core/model/format.js';
 import { jointTallies, nextSlotToCommit } from '../../../core/model/membership.js';
-import { clientName, rewordValue } from '../../../core/model/names.js';
+import { localName } from '../../../core/model/names.js';
+import { labelText, roleName, timerName } from '../../../core/model/protocol-words.js';
+import { joinItems } from '../../../core/model/punctuation.js';
 import { displayName, nodeProblem, nodeProblems, tracksCommits } from '../../../core/model/selectors.js';
+import { factName, messageKindName, peerStateName } from '../../../core/model/vocabulary.js';
+import { fieldValue } from '../model/local-facts.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { stateTexts } from '../texts/state.js';
 
-/** @typedef {import('../../../core/session/session.js').Session} Session */
+/** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
 /** @typedef {import('../../../core/model/types.js').ClientCard} ClientCard */
 /** @typedef {import('../../../core/model/types.js').MessageCard} MessageCard */
@@ -35,9 +41,11 @@ const factList = (rows) =>
 
 /**
  * @param {Fact[]} facts
+ * @param {App} app
  * @returns {[string, string][]}
  */
-const factRows = (facts) => facts.map(({ name, value }) => [name, rewordValue(value)]);
+const factRows = (facts, { session, language: { tag } }) =>
+  facts.map((fact) => [factName(fact.name, tag), fieldValue(fact, session.vocabulary.protocol, tag)]);
 
 /** @param {import('../../../core/model/types.js').Epoch | undefined} epoch */
 export const epochBadge = (epoch) =>
@@ -46,21 +54,23 @@ export const epochBadge = (epoch) =>
 /**
  * @param {ClientCard} client
  * @param {View} view
+ * @param {string} tag
  * @returns {Description}
  */
-export function describeClient({ id, running, last, leader, queued, answered }, view) {
+export function describeClient({ id, running, last, leader, queued, answered }, view, tag) {
+  const texts = stateTexts(tag).client;
   return {
-    title: clientName(id),
-    state: running ? 'waiting' : 'idle',
+    title: localName(id, tag),
+    state: running ? texts.waiting : texts.idle,
     facts: factList([
-      ['request', running && `${contentText(running)} (number ${running.seq})`],
-      ['sent to', running && (running.to ? displayName(view, running.to) : 'not sent yet')],
-      ['attempts', running?.attempts],
-      ['tries again at', running && formatMoment(running.retry)],
-      ['last answer', last && `${contentText(last)} → ${last.answer}`],
-      ['believed leader', leader && displayName(view, leader)],
-      ['queue', queued],
-      ['answered', answered],
+      [texts.request, running && texts.numbered({ command: contentText(running), number: running.seq })],
+      [texts.sentTo, running && (running.to ? displayName(view, running.to, tag) : texts.notSent)],
+      [texts.attempts, running?.attempts],
+      [texts.retry, running && formatMoment(running.retry)],
+      [texts.lastAnswer, last && `${contentText(last)} → ${labelText(last.answer, tag, last.outcome)}`],
+      [texts.leader, leader && displayName(view, leader, tag)],
+      [texts.queue, queued],
+      [texts.answered, answered],
     ]),
   };
 }
@@ -69,23 +79,25 @@ export function describeClient({ id, running, last, leader, queued, answered }, 
  * @param {string} from
  * @param {string} to
  * @param {View} view
+ * @param {string} tag
  * @returns {Description}
  */
-export function describeLink(from, to, view) {
+export function describeLink(from, to, view, tag) {
+  const texts = stateTexts(tag).link;
   const directions = [
     [from, to],
     [to, from],
   ].map(([a, b]) => {
     const link = view.links.find((each) => each.from === a && each.to === b);
     const { latency, loss, duplication, reordering } = link ?? view.network;
-    const quality = `${latency}, loses ${loss}, duplicates ${duplication}, reorders ${reordering}`;
-    return { name: `${displayName(view, a)} → ${displayName(view, b)}`, isCut: link?.cut ?? false, quality };
+    const quality = texts.quality({ latency, loss, duplication, reordering });
+    return { name: `${displayName(view, a, tag)} → ${displayName(view, b, tag)}`, isCut: link?.cut ?? false, quality };
   });
   const cutCount = directions.filter(({ isCut }) => isCut).length;
   return {
-    title: `${displayName(view, from)} – ${displayName(view, to)}`,
-    state: ['open', 'cut one way', 'cut'][cutCount],
-    facts: factList(directions.map(({ name, isCut, quality }) => [name, isCut ? 'cut' : quality])),
+    title: `${displayName(view, from, tag)} – ${displayName(view, to, tag)}`,
+    state: [texts.open, texts.cutOneWay, texts.cut][cutCount],
+    facts: factList(directions.map(({ name, isCut, quality }) => [name, isCut ? texts.cut : quality])),
   };
 }
 
@@ -93,89 +105,103 @@ export function describeLink(from, to, view) {
  * @param {MessageCard} message
  * @param {boolean} isInFlight
  * @param {Fact[]} contents
- * @param {Session} session
+ * @param {App} app
  * @returns {Description}
  */
-export function describeMessage(message, isInFlight, contents, { view, vocabulary }) {
+export function describeMessage(message, isInFlight, contents, app) {
+  const { view, vocabulary } = app.session;
+  const { tag } = app.language;
+  const texts = stateTexts(tag).message;
   const isLost = message.lost !== undefined;
-  let state = 'in flight';
-  if (isLost) state = 'lost';
-  else if (!isInFlight) state = 'arrived';
-  else if (message.held) state = 'waits for a paused server';
+  /** @type {string} */
+  let state = texts.inFlight;
+  if (isLost) state = texts.lost;
+  else if (!isInFlight) state = texts.arrived;
+  else if (message.held) state = texts.held;
+  const fields = contents.filter(({ name }) => name !== vocabulary.epoch);
+  const end = isLost || isInFlight ? formatMoment(message.lost ?? message.arrives) : undefined;
   return {
-    title: message.kind,
+    title: messageKindName(message.kind, tag),
     state,
     facts: html`${factList([
-        ['from', displayName(view, message.from)],
-        ['to', displayName(view, message.to)],
-        ['sent', formatMoment(message.sent)],
-        [isLost ? 'lost' : 'arrives', isLost || isInFlight ? formatMoment(message.lost ?? message.arrives) : undefined],
-        ['id', message.id],
+        [texts.from, displayName(view, message.from, tag)],
+        [texts.to, displayName(view, message.to, tag)],
+        [texts.sentAt, formatMoment(message.sent)],
+        [isLost ? texts.lostAt : texts.arrivesAt, end],
+        [texts.id, message.id],
       ])}
-      <p>Contents:</p>
-      ${factList([
-        [vocabulary.epoch, message.epoch?.text],
-        ...factRows(contents.filter(({ name }) => name !== vocabulary.epoch)),
-      ])}`,
+      <p>${texts.contents}</p>
+      ${factList([[vocabularyOf(app).epoch, message.epoch?.text], ...factRows(fields, app)])}`,
   };
 }
 
 /**
  * @param {NodeCard} card
- * @param {Session} session
- * @param {number} now the virtual time on screen
+ * @param {App} app
  * @returns {Description}
  */
-export function describeNode(card, { view, vocabulary }, now) {
+export function describeNode(card, app) {
+  const { view } = app.session;
+  const { tag } = app.language;
+  const vocabulary = vocabularyOf(app);
+  const texts = stateTexts(tag).node;
   const { node } = card;
-  const ownNames = new Set(node.facts.map(({ name }) => name));
-  /** @type {[string, unknown][]} */
+
+  // The protocol may have its own name for a neutral fact.
+  const isOwn = (/** @type {string} */ english) => node.facts.some(({ name }) => name === english);
+  const english = app.session.vocabulary;
+  /** @type {[english: string, name: string, value: unknown][]} */
   const neutral = [
-    [vocabulary.committed, tracksCommits(card) ? node.committed : undefined],
-    [vocabulary.applied, tracksCommits(card) ? node.applied : undefined],
-    [`last ${vocabulary.slot}`, node.last_slot],
-    ['leader', node.leader && displayName(view, node.leader)],
+    [english.committed, vocabulary.committed, tracksCommits(card) ? node.committed : undefined],
+    [english.applied, vocabulary.applied, tracksCommits(card) ? node.applied : undefined],
+    [`last ${english.slot}`, texts.last({ slot: vocabulary.slot }), node.last_slot],
+    ['leader', texts.leader, node.leader && displayName(view, node.leader, tag)],
+  ];
+  /** @type {(timer: NodeCard['timers'][number]) => [string, string]} */
+  const timerRow = ({ name, due }) => [
+    texts.timer({ name: timerName(name, tag) }),
+    texts.due({ duration: formatDuration(Math.max(0, due - app.player.now)) }),
   ];
   /** @type {[string, unknown][]} */
   const machine = [
-    ['clock', card.drift],
-    ['not on disk yet', card.unflushed > 0 ? formatCount(card.unflushed, 'write') : undefined],
-    ...card.timers.map(
-      ({ name, due }) =>
-        /** @type {[string, string]} */ ([`${name} timer`, `in ${formatDuration(Math.max(0, due - now))}`]),
-    ),
-    ['store', node.store?.map(([key, value]) => `${key}=${value}`).join(', ')],
+    [texts.clock, card.drift],
+    [texts.unflushed, card.unflushed > 0 ? texts.writes({ count: card.unflushed }) : undefined],
+    ...card.timers.map(timerRow),
+    [texts.store, node.store?.map(([key, value]) => `${key}=${value}`).join(', ')],
   ];
-  // The protocol may have its own name for a neutral fact.
-  const rows = [...neutral.filter(([name]) => !ownNames.has(name)), ...factRows(node.facts), ...machine];
+  const neutralRows = neutral.filter(([name]) => !isOwn(name)).map(([, ...row]) => row);
+  const rows = [...neutralRows, ...factRows(node.facts, app), ...machine];
+  const state = card.up
+    ? joinItems([roleName(node.role, tag), ...nodeProblems(card, tag)], tag)
+    : nodeProblem(card, tag);
   return {
-    title: card.name,
-    state: html`${card.up ? [node.role, ...nodeProblems(card)].join(', ') : nodeProblem(card)} ${epochBadge(node.epoch)}`,
-    facts: html`${node.peers.length > 0 ? peersTable(node.peers, view, vocabulary) : nothing} ${factList(rows)}
-    ${tallyTemplate(card, vocabulary)}`,
+    title: localName(card.name, tag),
+    state: html`${state} ${epochBadge(node.epoch)}`,
+    facts: html`${node.peers.length > 0 ? peersTable(node.peers, view, vocabulary, tag) : nothing} ${factList(rows)}
+    ${tallyTemplate(card, vocabulary, tag)}`,
   };
 }
 
 /**
  * @param {NodeCard} card
  * @param {Vocabulary} vocabulary
+ * @param {string} tag
  */
-function tallyTemplate(card, { slot }) {
+function tallyTemplate(card, { slot }, tag) {
+  const texts = stateTexts(tag).node;
   const { tally } = card.node;
   const sets = jointTallies(card);
   if (sets.length > 0) {
-    const counts = sets.map(
-      ({ granted, voters, needed }) => `${granted.length} of ${voters.join(' ')}, needs ${needed}`,
+    const [first, second] = sets.map(({ granted, voters, needed }) =>
+      texts.set({ count: granted.length, servers: voters.join(' '), needed }),
     );
-    return html`<p>
-      ${tally ? 'Votes' : `Servers with ${slot} ${nextSlotToCommit(card)}`}: ${counts.join('; and ')}.
-    </p>`;
+    if (tally) return html`<p>${texts.jointVotes({ first, second })}</p>`;
+    return html`<p>${texts.jointCopies({ slot, index: nextSlotToCommit(card), first, second })}</p>`;
   }
   if (!tally) return nothing;
-  const list = (/** @type {string[]} */ ids) => (ids.length > 0 ? ids.join(', ') : 'none');
-  return html`<p>
-    Yes: ${list(tally.granted)}. No: ${list(tally.refused)}. Needed: ${tally.needed} of ${tally.voters.length}.
-  </p>`;
+  const { granted, refused, needed, voters } = tally;
+  const list = (/** @type {string[]} */ ids) => joinItems(ids, tag) || texts.nobody;
+  return html`<p>${texts.tally({ granted: list(granted), refused: list(refused), needed, total: voters.length })}</p>`;
 }
 
 /**
@@ -184,32 +210,34 @@ function tallyTemplate(card, { slot }) {
  * @param {Peer[]} peers
  * @param {View} view
  * @param {Vocabulary} vocabulary
+ * @param {string} tag
  */
-function peersTable(peers, view, { next, matched }) {
+function peersTable(peers, view, { next, matched }, tag) {
+  const texts = stateTexts(tag).peers;
   const hasStates = peers.some(({ state }) => state !== '');
   const hasSnapshots = peers.some(({ snapshot }) => snapshot);
-  return html`<div class="scroll" tabindex="0" role="group" aria-label="Peers">
+  return html`<div class="scroll" tabindex="0" role="group" aria-label=${texts.label}>
     <table class="plain peers">
       <thead>
         <tr>
-          <th scope="col">peer</th>
-          ${hasStates ? html`<th scope="col" title="How the leader sends missing entries">state</th>` : nothing}
+          <th scope="col">${texts.peer}</th>
+          ${hasStates ? html`<th scope="col" title=${texts.stateHint}>${texts.state}</th>` : nothing}
           <th scope="col">${next}</th>
           <th scope="col">${matched}</th>
-          ${hasStates ? html`<th scope="col" title="Messages without a reply yet">in flight</th>` : nothing}
-          ${hasSnapshots ? html`<th scope="col">snapshot</th>` : nothing}
+          ${hasStates ? html`<th scope="col" title=${texts.inFlightHint}>${texts.inFlight}</th>` : nothing}
+          ${hasSnapshots ? html`<th scope="col">${texts.snapshot}</th>` : nothing}
         </tr>
       </thead>
       <tbody>
         ${peers.map(
           (peer) =>
             html`<tr>
-              <th scope="row">${displayName(view, peer.node)}</th>
-              ${hasStates ? html`<td>${peer.state}</td>` : nothing}
+              <th scope="row">${displayName(view, peer.node, tag)}</th>
+              ${hasStates ? html`<td>${peerStateName(peer.state, tag)}</td>` : nothing}
               <td>${peer.next}</td>
               <td>${peer.matched}</td>
-              ${hasStates ? html`<td>${inFlightTemplate(peer)}</td>` : nothing}
-              ${hasSnapshots ? html`<td>${snapshotTemplate(peer)}</td>` : nothing}
+              ${hasStates ? html`<td>${inFlightTemplate(peer, tag)}</td>` : nothing}
+              ${hasSnapshots ? html`<td>${snapshotTemplate(peer, tag)}</td>` : nothing}
             </tr>`,
         )}
       </tbody>
@@ -217,12 +245,21 @@ function peersTable(peers, view, { next, matched }) {
   </div>`;
 }
 
-/** @param {Peer} peer */
-const inFlightTemplate = ({ in_flight: count, bytes }) =>
-  count === 0 ? html`<span class="muted">none</span>` : `${count}${bytes > 0 ? `, ${formatCount(bytes, 'byte')}` : ''}`;
+/**
+ * @param {Peer} peer
+ * @param {string} tag
+ */
+function inFlightTemplate({ in_flight: count, bytes }, tag) {
+  const texts = stateTexts(tag).peers;
+  return count === 0 ? html`<span class="muted">${texts.noMessages}</span>` : texts.messages({ count, bytes });
+}
 
-/** @param {Peer} peer */
-const snapshotTemplate = ({ snapshot }) =>
-  snapshot
-    ? html`<progress max=${snapshot[1]} value=${snapshot[0]}></progress> ${snapshot[0]} of ${snapshot[1]} bytes`
-    : nothing;
+/**
+ * @param {Peer} peer
+ * @param {string} tag
+ */
+function snapshotTemplate({ snapshot }, tag) {
+  if (!snapshot) return nothing;
+  const [sent, total] = snapshot;
+  return html`<progress max=${total} value=${sent}></progress> ${stateTexts(tag).peers.sent({ sent, total })}`;
+}

@@ -2,9 +2,13 @@
 
 import { html, nothing, render } from 'lit-html';
 import { thingName } from '../../../core/model/labels.js';
+import { withMarkup } from '../../../core/texts/with-markup.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { readPreference, savePreference } from '../../../core/widgets/preferences.js';
 import { appsOnScreen } from '../model/compared-apps.js';
+import { feedbackAt } from '../model/feedback.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { stateTexts } from '../texts/state.js';
 import { SelectionView } from './selection.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -26,6 +30,10 @@ export class InspectorPanel {
     this.#selection = new SelectionView(app, () => this.render());
   }
 
+  get #texts() {
+    return stateTexts(this.#app.language.tag).inspector;
+  }
+
   /**
    * Opens the form of an action.
    *
@@ -38,14 +46,14 @@ export class InspectorPanel {
 
   render() {
     const { selection } = this.#app;
-    const invitation = html`<p class="muted">Select a server, a message, a link or a client to see its details.</p>`;
+    const invitation = html`<p class="muted">${this.#texts.invitation}</p>`;
     const own = selection && this.#selection.template(selection);
     const others = appsOnScreen(this.#app)
       .slice(1)
       .flatMap((app) => this.#comparedTemplate(app) ?? []);
     render(
       html`${own || others.length > 0 ? [own, others] : [invitation, this.#hint()]}
-        <p class="error" role="alert">${withCode(this.#app.feedback('inspector'))}</p>`,
+        <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'inspector'))}</p>`,
       this.#host,
     );
   }
@@ -56,9 +64,10 @@ export class InspectorPanel {
     if (!selection) return undefined;
     const view = this.#otherSelections.get(app) ?? new SelectionView(app, () => this.render());
     this.#otherSelections.set(app, view);
-    return html`<h3 class="cluster-name">${session.vocabulary.title}: ${thingName(selection, session.view)}</h3>
+    const thing = thingName(selection, session.view, app.language.tag);
+    return html`<h3 class="cluster-name">${this.#texts.compared({ protocol: vocabularyOf(app).title, thing })}</h3>
       ${view.template(selection)}
-      <p class="error" role="alert">${withCode(app.feedback('inspector'))}</p>`;
+      <p class="error" role="alert">${withCode(feedbackAt(app, 'inspector'))}</p>`;
   }
 
   /** Three things to try, until the user hides them. */
@@ -74,11 +83,15 @@ export class InspectorPanel {
     };
     const link = (/** @type {string} */ label, /** @type {() => void} */ click) =>
       html`<button type="button" class="link" @click=${click}>${label}</button>`;
+    const texts = this.#texts;
+    const links = {
+      write: link(texts.write, write),
+      crash: link(texts.crash, () => this.#app.run('crash-leader')),
+      goBack: link(texts.goBack, () => this.#app.run('previous-key-event')),
+    };
     return html`<p>
-      Three things to try: ${link('write a key', write)},
-      ${link('crash the leader', () => this.#app.run('crash-leader'))}, or
-      ${link('go back in time', () => this.#app.run('previous-key-event'))} and change something.
-      <button type="button" class="link muted" @click=${dismiss}>Do not show this again</button>
+      ${withMarkup(texts.hint, links)}
+      <button type="button" class="link muted" @click=${dismiss}>${texts.dismiss}</button>
     </p>`;
   }
 }

@@ -2,14 +2,15 @@
 // ring and on the stage; roles and messages have sentences of the protocol.
 
 import { html, render } from 'lit-html';
-import { reword } from '../../../core/model/names.js';
-import { ENGLISH } from '../../../core/texts/languages.js';
+import { timerName } from '../../../core/model/protocol-words.js';
 import { frameMessage, frameOf } from '../../stage/frame.js';
 import { basicMarks, legendPicture } from '../../stage/legend.js';
 import { drawSnapshot } from '../../stage/log-shapes.js';
 import { drawClient, drawCount, drawHead, drawTimer } from '../../stage/shapes.js';
 import { createSvg } from '../../../core/widgets/svg.js';
+import { vocabularyOf } from '../model/local-words.js';
 import { messageMark } from '../ring/figures.js';
+import { legendTexts } from '../texts/legend.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../ring/figures.js').ElementSpec} ElementSpec */
@@ -42,37 +43,37 @@ export class LegendPanel {
  *
  * @param {HTMLElement} host
  * @param {App} app
- * @param {import('../../../core/texts/languages.js').Language} [language] of the basic marks
  */
-export function drawLegend(host, { session: { vocabulary, view } }, { tag, translate } = ENGLISH) {
-  const basics = basicMarks(vocabulary, frameOf(view), tag);
-  const otherRoles = vocabulary.roles.filter((role) => !basics.some(({ name }) => name === translate(role.name)));
+export function drawLegend(host, app) {
+  const { tag } = app.language;
+  const texts = legendTexts(tag);
+  const vocabulary = vocabularyOf(app);
+  const basics = basicMarks(app.session.vocabulary, frameOf(app.session.view), tag);
+  const otherRoles = vocabulary.roles.filter((role) => !basics.some(({ name }) => name === role.label));
   const entry = (/** @type {unknown} */ term, /** @type {string} */ meaning) =>
     html`<div>
       <dt>${term}</dt>
-      <dd>${reword(meaning)}</dd>
+      <dd>${meaning}</dd>
     </div>`;
   render(
-    html`<dl class="legend-basics" lang=${tag}>
-        ${basics.map((item) => entry([legendPicture(item), item.name], item.meaning))}
-      </dl>
+    html`<dl class="legend-basics">${basics.map((item) => entry([legendPicture(item), item.name], item.meaning))}</dl>
       <details>
-        <summary>More roles and marks</summary>
-        <p>${reword(vocabulary.sentence)}</p>
+        <summary>${texts.more}</summary>
+        <p>${vocabulary.sentence}</p>
         <dl class="legend-figures">
-          ${otherRoles.map((role) => entry(html`${headPicture(role.mark)} ${role.name}`, role.sentence))}
-          ${marks(vocabulary).map(([figure, name, meaning]) => entry(html`${figure} ${name}`, meaning))}
+          ${otherRoles.map((role) => entry(html`${headPicture(role.mark)} ${role.label}`, role.sentence))}
+          ${marks(vocabulary, tag).map(({ figure, name, meaning }) => entry(html`${figure} ${name}`, meaning))}
         </dl>
       </details>
       <details>
-        <summary>Messages</summary>
+        <summary>${texts.messages}</summary>
         <dl class="legend-figures">
-          ${vocabulary.messages.map((kind) => entry(html`${messagePicture(kind)} ${kind.name}`, withDiscs(kind.sentence)))}
+          ${vocabulary.messages.map((kind) => entry(html`${messagePicture(kind, tag)} ${kind.label}`, withDiscs(kind.sentence)))}
         </dl>
       </details>
       <details>
-        <summary>Symbols in the Lab</summary>
-        <dl class="definitions">${symbols(vocabulary).map(([symbol, meaning]) => entry(symbol, meaning))}</dl>
+        <summary>${texts.inLab}</summary>
+        <dl class="definitions">${symbols(vocabulary, tag).map(({ name, meaning }) => entry(name, meaning))}</dl>
       </details>`,
     host,
   );
@@ -82,36 +83,31 @@ export function drawLegend(host, { session: { vocabulary, view } }, { tag, trans
  * Symbols that all protocols share, except those that this protocol does not use.
  *
  * @param {Vocabulary} vocabulary
- * @returns {[symbol: string, meaning: string][]}
+ * @param {string} tag
+ * @returns {{ name: string, meaning: string }[]}
  */
-function symbols({ epoch, committed, next, matched, ...vocabulary }) {
+function symbols({ epoch, committed, next, matched, ...vocabulary }, tag) {
   const hasEpochs = epoch !== '';
   const hasMembership = vocabulary.membership_labels.length > 0;
-  /** @type {[isUsed: boolean, symbol: string, meaning: string][]} */
-  const all = [
-    [hasEpochs, '✓ with a name', `the server that this server voted for in this ${epoch}`],
-    [
-      hasMembership,
-      'two outlines',
-      'the old (dashed) and the new (solid) members during a change; both majorities must agree',
-    ],
-    [true, 'small disk', 'writes that are not on disk yet'],
-    [true, 'dotted circle', 'isolated'],
-    [true, 'scissors', 'a cut link; an arrow shows a one-way cut'],
-    [true, 'shaded area', 'servers that can reach each other'],
-    [true, 'pale message', 'waits for a paused server'],
-    [true, 'crossed-out message', 'it was lost here'],
-    [true, 'bold line in a log', `the ${committed}: what this server knows to be committed`],
-    [true, 'dot in a log cell', 'applied to the store'],
-    [true, 'dotted base of a log cell', 'not on disk yet'],
-    [hasMembership, 'log cell with a bar', 'a change of members'],
-    [next !== '', 'arrow and ring', `the leader’s ${next} and ${matched} for this server`],
-    [true, '≠ in a log', 'differs from other servers'],
-    [true, 'red', 'contradicts other servers: a guarantee is broken'],
+  const texts = legendTexts(tag).symbols;
+  const entries = [
+    hasEpochs && { ...texts.vote, meaning: texts.vote.meaning({ epoch }) },
+    hasMembership && texts.outlines,
+    texts.disk,
+    texts.isolated,
+    texts.cut,
+    texts.partition,
+    texts.held,
+    texts.lost,
+    { ...texts.committed, meaning: texts.committed.meaning({ committed }) },
+    texts.applied,
+    texts.unflushed,
+    hasMembership && texts.members,
+    next !== '' && { ...texts.progress, meaning: texts.progress.meaning({ next, matched }) },
+    texts.differs,
+    texts.broken,
   ];
-  return all.flatMap(([isUsed, symbol, meaning]) =>
-    isUsed ? [/** @type {[string, string]} */ ([symbol, meaning])] : [],
-  );
+  return entries.filter((entry) => entry !== false);
 }
 
 /**
@@ -119,7 +115,7 @@ function symbols({ epoch, committed, next, matched, ...vocabulary }) {
  *
  * @param {string} sentence
  */
-const withDiscs = (sentence) => sentence.replace('(+)', '(✓)').replace('(−)', '(✗)');
+const withDiscs = (sentence) => sentence.replace(/(?<=[(（])[+−](?=[)）])/g, (sign) => (sign === '+' ? '✓' : '✗'));
 
 const PEN = { epochWord: '' };
 const VOTES = { voters: ['a', 'b', 'c'], granted: ['a'], refused: ['c'], needed: 2 };
@@ -128,41 +124,28 @@ const VOTES = { voters: ['a', 'b', 'c'], granted: ['a'], refused: ['c'], needed:
  * The marks of the stage that are neither basic ones, nor roles, nor messages.
  *
  * @param {Vocabulary} vocabulary
- * @returns {[figure: SVGElement, name: string, meaning: string][]}
+ * @param {string} tag
+ * @returns {{ figure: SVGElement, name: string, meaning: string }[]}
  */
-function marks({ main_timer: timer, roles, admin_commands: commands }) {
+function marks({ main_timer: timer = '', roles, admin_commands: commands }, tag) {
   const has = (/** @type {string} */ mark) => roles.some((role) => role.mark === mark);
-  /** @type {[isUsed: unknown, ...ReturnType<typeof marks>[number]][]} */
-  const all = [
-    [
-      true,
-      picture('', messageMark({ kind: 'no', text: '', isLost: false }, 'plain').shapes, 46),
-      'no',
-      'A reply that refuses. One with a check mark agrees.',
-    ],
-    [true, headPicture('plain', 'plain', { isPaused: true }), 'paused', 'It does nothing, and loses nothing.'],
-    [
-      has('crown'),
-      headPicture('crown', 'deposed', { isDeposed: true }),
-      'gray crown',
-      'It still leads, but cannot reach a majority or has a successor.',
-    ],
-    [timer, picture('', drawTimer(6, 0.7), 18), `${timer} timer`, 'The dark part is the time that is left.'],
-    [
-      has('seeking'),
-      picture('', drawCount(VOTES, 0, 13), 13),
-      'votes',
-      'Filled is yes, hollow is no answer yet, dashed is no.',
-    ],
-    [true, picture('', drawClient([''], 0, PEN), 9), 'client', 'Its box is dashed while it waits for an answer.'],
-    [
-      commands.some(({ verb }) => verb === 'compact'),
-      picture('', drawSnapshot([], 12, 8, PEN), 14, 4),
-      'snapshot',
-      'It has replaced the first entries.',
-    ],
+  const texts = legendTexts(tag).marks;
+  const hasSnapshots = commands.some(({ verb }) => verb === 'compact');
+  const refusal = messageMark({ kind: 'no', text: '', isLost: false }, 'plain', tag);
+  const entries = [
+    { ...texts.no, figure: picture('', refusal.shapes, 46) },
+    { ...texts.paused, figure: headPicture('plain', 'plain', { isPaused: true }) },
+    has('crown') && { ...texts.deposed, figure: headPicture('crown', 'deposed', { isDeposed: true }) },
+    timer !== '' && {
+      ...texts.timer,
+      name: texts.timer.name({ name: timerName(timer, tag) }),
+      figure: picture('', drawTimer(6, 0.7), 18),
+    },
+    has('seeking') && { ...texts.votes, figure: picture('', drawCount(VOTES, 0, 13), 13) },
+    { ...texts.client, figure: picture('', drawClient([''], 0, PEN), 9) },
+    hasSnapshots && { ...texts.snapshot, figure: picture('', drawSnapshot([], 12, 8, PEN), 14, 4) },
   ];
-  return all.flatMap(([isUsed, ...mark]) => (isUsed ? [mark] : []));
+  return entries.filter((entry) => entry !== false);
 }
 
 /**
@@ -175,12 +158,15 @@ function headPicture(mark, classes = mark, state = {}) {
   return picture(classes, drawHead(node, 7.4, PEN), 25, -3.5);
 }
 
-/** @param {MessageWord} kind */
-function messagePicture({ shape, reply }) {
+/**
+ * @param {MessageWord} kind
+ * @param {string} tag
+ */
+function messagePicture({ shape, reply }, tag) {
   const message = frameMessage(
     /** @type {import('../../../core/model/types.js').MessageCard} */ ({ shape, reply, label: '' }),
   );
-  return picture('', messageMark(message, 'plain').shapes, 46);
+  return picture('', messageMark(message, 'plain', tag).shapes, 46);
 }
 
 /**

@@ -4,17 +4,17 @@
 
 import { html, nothing, render } from 'lit-html';
 import { epochClass } from '../../../core/model/epoch-colors.js';
-import { rewordValue } from '../../../core/model/names.js';
-import {
-  contradictionOf,
-  findLeader,
-  findLogDifferences,
-  firstVisibleSlot,
-  nodeProblem,
-} from '../../../core/model/selectors.js';
+import { localName, rewordValue } from '../../../core/model/names.js';
+import { roleName } from '../../../core/model/protocol-words.js';
+import { joinItems } from '../../../core/model/punctuation.js';
+import { contradictionOf, findLeader, findLogDifferences, firstVisibleSlot } from '../../../core/model/selectors.js';
 import { wordsOf } from '../../stage/frame-words.js';
 import { frameEntry } from '../../stage/frame.js';
 import { icon } from '../../../core/widgets/icons.js';
+import { entryText } from '../../stage/words.js';
+import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
+import { lengthOf } from '../model/text-length.js';
+import { stateTexts } from '../texts/state.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -49,9 +49,18 @@ export class LogPanel {
     this.#app = app;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return stateTexts(this.#tag).log;
+  }
+
   render() {
     const { session } = this.#app;
-    const { view, vocabulary } = session;
+    const { view } = session;
+    const vocabulary = vocabularyOf(this.#app);
     if (this.#runId !== session.runId) {
       this.#runId = session.runId;
       this.#from = undefined;
@@ -67,7 +76,7 @@ export class LogPanel {
     render(
       html`<table class="logs stage-marks ${isTall ? 'tall' : 'compact'}">
           <caption class="visually-hidden">
-            For each server the ${vocabulary.epoch} and the command of each ${vocabulary.slot}
+            ${this.#texts.caption({ epoch: vocabulary.epoch, slot: vocabulary.slot })}
           </caption>
           <thead>
             <tr>
@@ -110,7 +119,8 @@ export class LogPanel {
    */
   #nameCell(card, isLeader, first) {
     const { session, selection } = this.#app;
-    const { id, name, node } = card;
+    const { id, node } = card;
+    const name = localName(card.name, this.#tag);
     const isSelected = selection?.kind === 'node' && selection.id === id;
     const isContradicting = contradictionOf(session.view, id) !== '';
     const isVoter = node.mark !== 'passive' && node.mark !== 'absent';
@@ -119,12 +129,12 @@ export class LogPanel {
         type="button"
         class="name ${isContradicting ? 'contradiction' : ''}"
         aria-pressed=${isSelected}
-        title="${name}: ${nodeProblem(card) || node.role}"
+        title=${this.#texts.server({ name, role: roleOrProblem(card, this.#tag) })}
         @click=${() => this.#app.select(isSelected ? undefined : { kind: 'node', id })}
       >
         ${name}<span class=${isLeader ? '' : 'invisible'}>${icon('leader')}</span>
       </button>
-      ${isVoter ? nothing : html`<span class="role-note">${node.role}</span>`}
+      ${isVoter ? nothing : html`<span class="role-note">${roleName(node.role, this.#tag)}</span>`}
     </th>`;
   }
 
@@ -135,20 +145,25 @@ export class LogPanel {
    * @param {number} first the first visible slot
    * @param {Peer | undefined} peer
    */
-  #snapshotCell({ node, name }, first, peer) {
+  #snapshotCell(card, first, peer) {
+    const { node } = card;
     const last = node.first_slot - 1;
     const columns = Math.min(last, first + this.#slotCount - 1) - first + 1;
     if (columns < 1) return nothing;
-    const { vocabulary } = this.#app.session;
+    const vocabulary = vocabularyOf(this.#app);
     const { snapshot } = node;
     const range = last > 1 ? `1–${last}` : '1';
-    const details = snapshot && `${vocabulary.epoch} ${snapshot.epoch.text}, ${snapshot.bytes} bytes`;
-    const title = `${name}: ${vocabulary.slot} ${range} in a snapshot${details ? `, ${details}` : ''}`;
+    const texts = this.#texts;
+    const name = localName(card.name, this.#tag);
+    const details = snapshot
+      ? [`${vocabulary.epoch} ${snapshot.epoch.text}`, texts.bytes({ count: snapshot.bytes })]
+      : [];
+    const title = joinItems([texts.snapshotRange({ name, slot: vocabulary.slot, range }), ...details], this.#tag);
     const marker = (/** @type {'next' | 'matched'} */ kind) => {
       const slot = peer?.[kind] ?? 0;
       if (slot < first || slot >= first + columns) return nothing;
       const left = (100 * (slot - first + 0.5)) / columns;
-      return html`<i class="marker ${kind}" .style="left: ${left}%" title="${vocabulary[kind]} of ${name}"></i>`;
+      return html`<i class="marker ${kind}" .style="left: ${left}%" title=${this.#markerTitle(kind, name)}></i>`;
     };
     return html`<td
       class="snapshot-cell ${node.committed === first + columns - 1 ? 'commit-line' : ''}"
@@ -156,7 +171,7 @@ export class LogPanel {
     >
       <div class="snapshot ${epochClass(snapshot?.epoch)}" title=${title}>
         <b>${range}</b>
-        ${columns > 1 ? html`<span class="text">in a snapshot</span>` : html`<br /><span class="text">snapshot</span>`}
+        ${columns > 1 ? html`<span class="text">${texts.inSnapshot}</span>` : html`<br /><span class="text">${texts.snapshot}</span>`}
       </div>
       ${marker('next')} ${marker('matched')}
     </td>`;
@@ -169,26 +184,29 @@ export class LogPanel {
    * @param {Peer | undefined} peer
    * @param {Set<string> | undefined} outliers the digests that differ from the majority
    */
-  #slotCell({ id, node, name }, index, first, peer, outliers) {
-    const { view, vocabulary } = this.#app.session;
+  #slotCell(card, index, first, peer, outliers) {
+    const { id, node } = card;
+    const name = localName(card.name, this.#tag);
+    const { view } = this.#app.session;
+    const texts = this.#texts;
     const slot = node.slots.find((each) => each.index === index);
     const contradiction = contradictionOf(view, id, index);
     const classes = [node.committed === index && 'commit-line', contradiction && 'contradiction'];
     const marker = (/** @type {'next' | 'matched'} */ kind) =>
-      peer?.[kind] === index ? html`<i class="marker ${kind}" title="${vocabulary[kind]} of ${name}"></i>` : nothing;
+      peer?.[kind] === index ? html`<i class="marker ${kind}" title=${this.#markerTitle(kind, name)}></i>` : nothing;
     const markers = html`${marker('next')} ${marker('matched')}`;
     if (!slot) {
       if (index < node.last_slot) classes.push('gap');
       const endsBefore = index === first && first > 1 && node.last_slot < first;
-      const title = contradiction ? `contradiction: ${rewordValue(contradiction)}` : nothing;
+      const title = contradiction ? texts.contradiction({ fact: rewordValue(contradiction) }) : nothing;
       return html`<td class=${classes.filter(Boolean).join(' ')} title=${title}>
         ${endsBefore ? this.#logEnd(name, node.last_slot) : nothing}${markers}
       </td>`;
     }
     const differs = outliers?.has(slot.digest) ?? false;
     const isRefused = slot.committed && view.refused?.includes(index);
-    const epoch = `${vocabulary.epoch} ${slot.epoch.text}`;
-    const [line1, line2 = isRefused ? 'refused' : epoch] = slotLines(slot);
+    const epoch = `${vocabularyOf(this.#app).epoch} ${slot.epoch.text}`;
+    const [line1, line2 = isRefused ? texts.refused : epoch] = slotLines(slot, this.#tag);
     const explain = () => {
       this.#app.select({ kind: 'node', id });
       this.#app.show('causes', { question: `entry ${id} ${index}` });
@@ -200,7 +218,7 @@ export class LogPanel {
         @click=${explain}
       >
         <b class="epoch-only">${slot.epoch.text}</b> <span class="text"><b>${line1}</b><br />${line2}</span>
-        <span class="visually-hidden">${slot.committed ? 'committed' : 'not committed'}</span>
+        <span class="visually-hidden">${slot.committed ? texts.committed : texts.uncommitted}</span>
       </div>
       ${markers}
     </td>`;
@@ -214,18 +232,32 @@ export class LogPanel {
    * @param {string} contradiction
    */
   #slotTitle(name, node, { index, text, content, epoch, committed }, differs, contradiction) {
-    const { vocabulary } = this.#app.session;
-    const parts = [
-      `${name}, ${vocabulary.slot} ${index}: ${wordsOf(text, content).text}`,
+    const vocabulary = vocabularyOf(this.#app);
+    const texts = this.#texts;
+    const facts = [
+      texts.entry({
+        name,
+        slot: vocabulary.slot,
+        index,
+        command: entryText(wordsOf(text, content).text, { tag: this.#tag }),
+      }),
       `${vocabulary.epoch} ${epoch.text}`,
-      committed ? 'committed' : 'not committed',
-      committed && index > node.committed && `but ${name} does not know it`,
-      index <= node.applied && 'applied',
-      isUnflushed(node, index) && 'not on disk yet',
-      differs && 'differs from other servers',
-      contradiction && `contradiction: ${rewordValue(contradiction)}`,
+      committed ? texts.committed : texts.uncommitted,
     ];
-    return parts.filter(Boolean).join(', ');
+    if (committed && index > node.committed) facts.push(texts.unaware({ name }));
+    if (index <= node.applied) facts.push(texts.applied);
+    if (isUnflushed(node, index)) facts.push(texts.unflushed);
+    if (differs) facts.push(texts.differs);
+    if (contradiction) facts.push(texts.contradiction({ fact: rewordValue(contradiction) }));
+    return joinItems(facts, this.#tag);
+  }
+
+  /**
+   * @param {'next' | 'matched'} kind
+   * @param {string} name
+   */
+  #markerTitle(kind, name) {
+    return this.#texts.marker({ index: vocabularyOf(this.#app)[kind], name });
   }
 
   /**
@@ -235,9 +267,10 @@ export class LogPanel {
    * @param {number} last
    */
   #logEnd(name, last) {
-    const { slot, slots } = this.#app.session.vocabulary;
-    const title = last > 0 ? `${name} ends at ${slot} ${last}` : `The ${slots} of ${name} is empty`;
-    return html`<span class="log-end" title=${title}>${last > 0 ? `← ${last}` : 'empty'}</span>`;
+    const { slot, slots } = vocabularyOf(this.#app);
+    const texts = this.#texts;
+    const title = last > 0 ? texts.endsAt({ name, slot, index: last }) : texts.isEmpty({ log: slots, name });
+    return html`<span class="log-end" title=${title}>${last > 0 ? `← ${last}` : texts.empty}</span>`;
   }
 
   /**
@@ -245,11 +278,12 @@ export class LogPanel {
    * @param {number} end the same when following the end
    */
   #footer(first, end) {
-    const { committed, next, matched, slot, slots } = this.#app.session.vocabulary;
+    const { committed, next, matched, slot, slots } = vocabularyOf(this.#app);
+    const texts = this.#texts;
     const page = Math.max(1, Math.floor(this.#slotCount / 2));
     return html`<div class="row log-footer">
       <p class="note">
-        <span><i class="sample dot"></i>applied</span>
+        <span><i class="sample dot"></i>${texts.applied}</span>
         <span><i class="sample line"></i>${committed}</span>
         ${
           next
@@ -258,11 +292,11 @@ export class LogPanel {
             : nothing
         }
       </p>
-      <div class="log-scroll" role="group" aria-label="Scroll the ${slots}">
-        ${this.#scrollButton('first', `First ${slot}`, 1, first === 1)}
-        ${this.#scrollButton('lower', `Earlier ${slot}`, first - page, first === 1)}
-        ${this.#scrollButton('higher', `Later ${slot}`, first + page, first >= end)}
-        ${this.#scrollButton('last', `Follow the last ${slot}`, undefined, first >= end)}
+      <div class="log-scroll" role="group" aria-label=${texts.scroll({ log: slots })}>
+        ${this.#scrollButton('first', texts.first({ slot }), 1, first === 1)}
+        ${this.#scrollButton('lower', texts.earlier({ slot }), first - page, first === 1)}
+        ${this.#scrollButton('higher', texts.later({ slot }), first + page, first >= end)}
+        ${this.#scrollButton('last', texts.follow({ slot }), undefined, first >= end)}
       </div>
     </div>`;
   }
@@ -349,10 +383,13 @@ const MAX_LINE_LETTERS = 8;
  * The text of a slot: its command, or the members in two lines if they fit.
  *
  * @param {Slot} slot
+ * @param {string} tag
  */
-function slotLines(slot) {
+function slotLines(slot, tag) {
   const { text, lines, labels = [] } = frameEntry(slot);
-  if (!lines) return [text];
+  const local = (/** @type {string} */ words) => entryText(words, { tag });
+  if (!lines) return [local(text)];
+  const localLines = lines.map(local);
   const [, word] = labels;
-  return lines.every((line) => line.length <= MAX_LINE_LETTERS) ? lines : [word];
+  return localLines.every((line) => lengthOf(line) <= MAX_LINE_LETTERS) ? localLines : [word && local(word)];
 }

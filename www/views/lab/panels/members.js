@@ -9,11 +9,13 @@ import {
   membershipsOf,
   quorumsOf,
 } from '../../../core/model/membership.js';
-import { reword } from '../../../core/model/names.js';
 import { startNodeAction } from '../../../core/model/operator-actions.js';
-import { findLeader, nodeProblem } from '../../../core/model/selectors.js';
+import { findLeader } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { NO_LEADER } from '../model/resize-cluster.js';
+import { feedbackAt } from '../model/feedback.js';
+import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
+import { panelTexts } from '../texts/panels.js';
+import { stateTexts } from '../texts/state.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -35,6 +37,14 @@ export class MembersPanel {
     this.#app = app;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return panelTexts(this.#tag).members;
+  }
+
   focus() {
     /** @type {HTMLElement | null} */ (this.#host.querySelector('input[type="radio"]:checked'))?.focus();
   }
@@ -52,7 +62,8 @@ export class MembersPanel {
   }
 
   #template() {
-    const { view, vocabulary } = this.#app.session;
+    const { view } = this.#app.session;
+    const vocabulary = vocabularyOf(this.#app);
     const leader = findLeader(view);
     const observer = leader ?? view.nodes.find((card) => card.up) ?? view.nodes[0];
     const current = membershipsOf(view, observer);
@@ -65,7 +76,7 @@ export class MembersPanel {
     return html` <table class="plain members">
         <thead>
           <tr>
-            <th scope="col">server</th>
+            <th scope="col">${this.#texts.server}</th>
             ${vocabulary.membership_labels.map((name) => html`<th scope="col">${name}</th>`)}
           </tr>
         </thead>
@@ -74,7 +85,7 @@ export class MembersPanel {
         </tbody>
       </table>
       ${isChanging ? this.#changeInProgress(leader, observer) : this.#buttons(leader, wanted, steps)}
-      <p class="error" role="alert">${withCode(this.#app.feedback('members'))}</p>
+      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'members'))}</p>
       ${isChanging ? nothing : html`<p class="note">${this.#describeSteps(leader, steps)}</p>`}`;
   }
 
@@ -83,7 +94,7 @@ export class MembersPanel {
    * @param {number} membership
    */
   #row(card, membership) {
-    const { id, name, node } = card;
+    const { id, name } = card;
     const isChanged = this.#chosen.has(id);
     const radioButton = (/** @type {string} */ label, /** @type {number} */ value) => {
       const choose = () => {
@@ -102,10 +113,10 @@ export class MembersPanel {
     };
     return html`<tr class=${isChanged ? 'changed' : ''}>
       <th scope="row">
-        ${name}${isChanged ? html` <span title="Not applied yet">*</span>` : nothing}
-        <span class="muted">${nodeProblem(card) || node.role}</span>
+        ${name}${isChanged ? html` <span title=${this.#texts.pending}>*</span>` : nothing}
+        <span class="muted">${roleOrProblem(card, this.#tag)}</span>
       </th>
-      ${this.#app.session.vocabulary.membership_labels.map(radioButton)}
+      ${vocabularyOf(this.#app).membership_labels.map(radioButton)}
     </tr>`;
   }
 
@@ -116,7 +127,8 @@ export class MembersPanel {
    */
   #buttons(leader, wanted, steps) {
     const command = this.#commandForAll();
-    const startAction = startNodeAction(this.#app.session.view);
+    const texts = this.#texts;
+    const startAction = startNodeAction(this.#app.session.view, this.#tag);
     const toggleJoint = () => {
       this.#staysJoint = !this.#staysJoint;
       this.render();
@@ -130,23 +142,23 @@ export class MembersPanel {
         type="button"
         class="primary"
         ?disabled=${steps.length === 0}
-        title="${reword(command?.sentence ?? '')} ${command?.section}"
+        title="${command?.sentence ?? ''} ${command?.section}"
         @click=${() => leader && this.#apply(changeAllStep(leader.id, wanted, this.#staysJoint))}
       >
-        Change all at once
+        ${texts.changeAll}
       </button>
-      <label class="check" title="Old and new members both count until you end the change"
-        ><input type="checkbox" .checked=${live(this.#staysJoint)} @change=${toggleJoint} /> Stop half way</label
+      <label class="check" title=${texts.stayJointHint}
+        ><input type="checkbox" .checked=${live(this.#staysJoint)} @change=${toggleJoint} /> ${texts.stayJoint}</label
       >
       <button
         type="button"
         ?disabled=${steps.length === 0}
-        title="Applies only the first change"
+        title=${texts.changeOneHint}
         @click=${() => this.#apply(steps[0])}
       >
-        Change one server
+        ${texts.changeOne}
       </button>
-      <button type="button" ?disabled=${this.#chosen.size === 0} @click=${discard}>Discard</button>
+      <button type="button" ?disabled=${this.#chosen.size === 0} @click=${discard}>${texts.discard}</button>
       <button
         type="button"
         ?disabled=${startAction.disabledReason !== undefined}
@@ -159,7 +171,7 @@ export class MembersPanel {
   }
 
   #commandForAll() {
-    return this.#app.session.vocabulary.admin_commands.find(({ names }) => names === 'all');
+    return vocabularyOf(this.#app).admin_commands.find(({ names }) => names === 'all');
   }
 
   /**
@@ -167,11 +179,13 @@ export class MembersPanel {
    * @param {string[]} steps
    */
   #describeSteps(leader, steps) {
-    if (!leader) return NO_LEADER;
+    if (!leader) return stateTexts(this.#tag).resize.noLeader;
     const names = steps.map((step) => step.split(' ').slice(2).join(' '));
-    if (names.length > 0) return `One at a time: ${names.join(', then ')}.`;
+    const texts = this.#texts;
+    if (names.length > 0)
+      return texts.steps({ steps: names.reduce((first, second) => texts.sequence({ first, second })) });
     const command = this.#commandForAll();
-    return html`${reword(command?.sentence ?? '')} <cite>${command?.section}</cite>`;
+    return html`${command?.sentence ?? ''} <cite>${command?.section}</cite>`;
   }
 
   /**
@@ -179,18 +193,21 @@ export class MembersPanel {
    * @param {NodeCard} observer
    */
   #changeInProgress(leader, observer) {
-    const [after, before] = quorumsOf(observer).map(({ voters, needed }) => `${needed} of ${voters.join(' ')}`);
-    const command = this.#app.session.vocabulary.admin_commands.find(({ verb }) => verb === 'leave');
-    return html`<p><b>Change in progress:</b> ${before} and ${after} must agree.</p>
+    const texts = this.#texts;
+    const [after, before] = quorumsOf(observer).map(({ voters, needed }) =>
+      texts.quorum({ needed, servers: voters.join(' ') }),
+    );
+    const command = vocabularyOf(this.#app).admin_commands.find(({ verb }) => verb === 'leave');
+    return html`<p><b>${texts.inProgress}</b> ${texts.mustAgree({ before, after })}</p>
       <div class="row">
         <button
           type="button"
           class="primary"
           ?disabled=${!leader}
-          title=${reword(command?.sentence ?? '')}
+          title=${command?.sentence ?? ''}
           @click=${() => leader && this.#apply(`tell ${leader.id} leave`)}
         >
-          ${command?.label ?? 'End the change'}
+          ${command?.label ?? texts.end}
         </button>
         <cite>${command?.section}</cite>
       </div>`;

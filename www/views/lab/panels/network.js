@@ -3,18 +3,16 @@
 
 import { html, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import { localName } from '../../../core/model/names.js';
 import { displayName, partitionStep } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { feedbackAt } from '../model/feedback.js';
+import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
 /** The properties of a link, named as in steps. */
-const PROPERTIES = /** @type {const} */ ([
-  { name: 'latency', label: 'Delay', example: '20ms or 10ms..20ms' },
-  { name: 'loss', label: 'Lost', example: '5%' },
-  { name: 'duplication', label: 'Arrives twice', example: '2%' },
-  { name: 'reordering', label: 'Can arrive out of order', example: '10%' },
-]);
+const PROPERTIES = /** @type {const} */ (['latency', 'loss', 'duplication', 'reordering']);
 
 export class NetworkPanel {
   #host;
@@ -34,6 +32,14 @@ export class NetworkPanel {
     this.#app = app;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return panelTexts(this.#tag).network;
+  }
+
   focus() {
     this.render();
     /** @type {HTMLElement | null} */ (this.#host.querySelector('.partition-form input'))?.focus();
@@ -51,6 +57,7 @@ export class NetworkPanel {
 
   #partitionForm() {
     const { view } = this.#app.session;
+    const texts = this.#texts;
     const step = partitionStep(view, [...this.#chosen]);
     const toggle = (/** @type {string} */ id) => {
       if (!this.#chosen.delete(id)) this.#chosen.add(id);
@@ -62,11 +69,11 @@ export class NetworkPanel {
     };
     const heal = () => {
       if (view.links.some(({ cut }) => cut)) this.#app.apply('partition', 'heal');
-      else this.#app.setFeedback('partition', 'No link is cut.');
+      else this.#app.setFeedback('partition', texts.noCut);
     };
     return html`<form class="row partition-form" @submit=${submit}>
       <fieldset>
-        <legend>Cut these servers off</legend>
+        <legend>${texts.choose}</legend>
         ${view.nodes.map(
           ({ id, name }) =>
             html`<label class="check"
@@ -74,27 +81,28 @@ export class NetworkPanel {
                 type="checkbox"
                 .checked=${live(this.#chosen.has(id))}
                 @change=${() => toggle(id)}
-              />${name}</label
+              />${localName(name, this.#tag)}</label
             >`,
         )}
       </fieldset>
-      <button type="submit" ?disabled=${step === undefined}>Cut</button>
-      <button type="button" title="Heals every link" @click=${heal}>Heal all</button>
-      <p class="error" role="alert">${withCode(this.#app.feedback('partition'))}</p>
+      <button type="submit" ?disabled=${step === undefined}>${texts.cut}</button>
+      <button type="button" title=${texts.healHint} @click=${heal}>${texts.heal}</button>
+      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'partition'))}</p>
     </form>`;
   }
 
   #propertiesForm() {
     const { network } = this.#app.session.view;
+    const texts = this.#texts;
     const rememberDraft = (/** @type {Event} */ event) => {
       const { name, value } = /** @type {HTMLInputElement} */ (event.currentTarget);
       this.#drafts.set(name, value);
     };
     return html`<form class="fields" novalidate @submit=${this.#applyProperties}>
       ${PROPERTIES.map(
-        ({ name, label, example }) =>
-          html`<label title="For example ${example}"
-            >${label}
+        (name) =>
+          html`<label title=${texts.example({ example: texts.examples[name] })}
+            >${texts.properties[name]}
             <input
               name=${name}
               autocomplete="off"
@@ -103,31 +111,34 @@ export class NetworkPanel {
               @input=${rememberDraft}
           /></label>`,
       )}
-      <div class="row"><button type="submit">Apply to all links</button></div>
-      <p class="error" role="alert">${withCode(this.#app.feedback('network'))}</p>
+      <div class="row"><button type="submit">${texts.apply}</button></div>
+      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'network'))}</p>
     </form>`;
   }
 
   #linkTable() {
     const { view } = this.#app.session;
-    if (view.links.length === 0) return html`<p class="note">All links are equal, and none is cut.</p>`;
-    return html`<div class="scroll" tabindex="0" role="group" aria-label="Links that differ">
+    const texts = this.#texts;
+    if (view.links.length === 0) return html`<p class="note">${texts.allEqual}</p>`;
+    return html`<div class="scroll" tabindex="0" role="group" aria-label=${texts.differing}>
       <table class="plain">
         <thead>
           <tr>
-            <th scope="col">link</th>
-            ${PROPERTIES.map(({ label }) => html`<th scope="col">${label}</th>`)}
+            <th scope="col">${texts.link}</th>
+            ${PROPERTIES.map((name) => html`<th scope="col">${texts.properties[name]}</th>`)}
           </tr>
         </thead>
         <tbody>
           ${view.links.map(
             (link) =>
               html`<tr>
-                <th scope="row">${displayName(view, link.from)} → ${displayName(view, link.to)}</th>
+                <th scope="row">
+                  ${displayName(view, link.from, this.#tag)} → ${displayName(view, link.to, this.#tag)}
+                </th>
                 ${
                   link.cut
-                    ? html`<td colspan=${PROPERTIES.length}><b>cut</b></td>`
-                    : PROPERTIES.map(({ name }) => html`<td>${link[name]}</td>`)
+                    ? html`<td colspan=${PROPERTIES.length}><b>${texts.isCut}</b></td>`
+                    : PROPERTIES.map((name) => html`<td>${link[name]}</td>`)
                 }
               </tr>`,
           )}
@@ -140,17 +151,23 @@ export class NetworkPanel {
   #applyProperties = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const { network } = this.#app.session.view;
-    const changed = PROPERTIES.filter(({ name }) => {
+    const changed = PROPERTIES.filter((name) => {
       const draft = this.#drafts.get(name);
       return draft !== undefined && draft.trim() !== network[name];
     });
-    const empty = changed.find(({ name }) => this.#drafts.get(name)?.trim() === '');
-    if (empty) return this.#app.setFeedback('network', `“${empty.label}” is empty. Enter ${empty.example}.`);
-    const steps = changed.map(({ name }) => `${name} all ${this.#drafts.get(name)?.trim()}`);
+    const empty = changed.find((name) => this.#drafts.get(name)?.trim() === '');
+    if (empty) {
+      const texts = this.#texts;
+      return this.#app.setFeedback(
+        'network',
+        texts.empty({ label: texts.properties[empty], example: texts.examples[empty] }),
+      );
+    }
+    const steps = changed.map((name) => `${name} all ${this.#drafts.get(name)?.trim()}`);
     for (const [i, step] of steps.entries()) {
       const error = this.#app.tryApply(step);
       if (error === undefined) continue;
-      this.#app.tryApply(...changed.slice(0, i).map((earlier) => `${earlier.name} all ${network[earlier.name]}`));
+      this.#app.tryApply(...changed.slice(0, i).map((earlier) => `${earlier} all ${network[earlier]}`));
       return this.#app.setFeedback('network', error);
     }
     this.#drafts.clear();

@@ -6,10 +6,12 @@
 import { html, nothing, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { repeat } from 'lit-html/directives/repeat.js';
-import { reword } from '../../../core/model/names.js';
 import { overwrites } from '../../../core/model/selectors.js';
+import { choiceName, localOption, optionGroupName } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { feedbackAt } from '../model/feedback.js';
 import { PRESETS, isDefault, readableValue } from '../model/summaries.js';
+import { panelTexts } from '../texts/panels.js';
 import { switchStore } from './store.js';
 import { applyTyped } from './typed-step.js';
 
@@ -28,13 +30,13 @@ const FIXED_RULE = 'retries_renew';
  * The setting `overwrite`, which every protocol has.
  *
  * @param {boolean} isOn
+ * @param {string} tag
  * @returns {OptionCard}
  */
-const storeOption = (isOn) => ({
+const storeOption = (isOn, tag) => ({
   name: 'overwrite',
-  label: 'writes overwrite',
-  sentence:
-    'A write replaces the value of its key. By default the store refuses a write to a key that it has. A change starts a new run.',
+  label: panelTexts(tag).options.overwrite,
+  sentence: panelTexts(tag).options.overwriteNote,
   section: '',
   group: STORE,
   kind: 'switch',
@@ -78,6 +80,14 @@ export class OptionsPanel {
     this.#app = app;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return panelTexts(this.#tag).options;
+  }
+
   focus() {
     /** @type {HTMLElement | null} */ (this.#host.querySelector('.option-groups [aria-pressed="true"]'))?.focus();
   }
@@ -91,10 +101,10 @@ export class OptionsPanel {
     }
     if (this.#optionsView !== view) {
       this.#optionsView = view;
-      this.#options = session.options();
+      this.#options = session.options().map((option) => localOption(option, session.vocabulary.protocol, this.#tag));
       // A user's protocol may have an option of this name.
       if (!this.#options.some(({ name }) => name === 'overwrite')) {
-        this.#options = [...this.#options, storeOption(overwrites(session.settings))];
+        this.#options = [...this.#options, storeOption(overwrites(session.settings), this.#tag)];
       }
     }
     if (this.#app.feedback('options') === '') this.#invalidOption = '';
@@ -102,11 +112,11 @@ export class OptionsPanel {
     if (this.#optionsIn(COMMON).length > 1) groups.unshift(COMMON);
     if (!groups.includes(this.#group)) this.#group = groups[0] ?? '';
     render(
-      html`<div class="row option-groups" role="group" aria-label="Groups of options">
+      html`<div class="row option-groups" role="group" aria-label=${this.#texts.groups}>
           ${groups.map((group) => this.#groupButton(group))}
           ${this.#optionsIn(PRESETS).map((option) => this.#presetButtons(option))}
         </div>
-        <div class="options" role="group" aria-label=${this.#group}>${this.#groupTemplate()}</div>`,
+        <div class="options" role="group" aria-label=${this.#groupName(this.#group)}>${this.#groupTemplate()}</div>`,
       this.#host,
     );
   }
@@ -119,6 +129,12 @@ export class OptionsPanel {
   }
 
   /** @param {string} group */
+  #groupName(group) {
+    const { common, store } = this.#texts;
+    return { [COMMON]: common, [STORE]: store }[group] ?? optionGroupName(group, this.#tag);
+  }
+
+  /** @param {string} group */
   #groupButton(group) {
     const isChanged = !this.#optionsIn(group).every(isDefault);
     const choose = () => {
@@ -126,7 +142,7 @@ export class OptionsPanel {
       this.render();
     };
     return html`<button type="button" aria-pressed=${group === this.#group} @click=${choose}>
-      ${group}${isChanged ? html`<span class="changed" title="Some options are not at their default"> •</span>` : nothing}
+      ${this.#groupName(group)}${isChanged ? html`<span class="changed" title=${this.#texts.changed}> •</span>` : nothing}
     </button>`;
   }
 
@@ -134,12 +150,17 @@ export class OptionsPanel {
   #presetButtons(option) {
     const { label, sentence, kind, value } = option;
     const presets = typeof kind === 'string' ? [] : kind.word;
-    return html`<span class="row presets" role="group" aria-label=${label} title="${label}: ${sentence}">
+    return html`<span
+      class="row presets"
+      role="group"
+      aria-label=${label}
+      title=${this.#texts.presets({ label, sentence })}
+    >
       <span class="muted" aria-hidden="true">${label}</span>
       ${presets.map(
         (preset) =>
           html`<button type="button" aria-pressed=${value === preset} @click=${() => this.#set(option, preset)}>
-            ${preset}
+            ${choiceName(preset, this.#tag)}
           </button>`,
       )}
     </span>`;
@@ -148,7 +169,7 @@ export class OptionsPanel {
   #groupTemplate() {
     const options = this.#optionsIn(this.#group);
     const isUnsafe = options.every(({ safety }) => safety);
-    return html`${isUnsafe ? html`<p><b>Without these options, guarantees can break.</b></p>` : nothing}
+    return html`${isUnsafe ? html`<p><b>${this.#texts.unsafe}</b></p>` : nothing}
     ${repeat(
       options,
       ({ name }) => name,
@@ -160,20 +181,22 @@ export class OptionsPanel {
   #optionTemplate(option) {
     const { name, label, sentence, section, value, default: defaultValue, node_values: nodeValues } = option;
     const descriptionId = `${this.#app.id}-option-${name}`;
-    const error = this.#invalidOption === name ? this.#app.feedback('options') : '';
+    const error = this.#invalidOption === name ? feedbackAt(this.#app, 'options') : '';
+    const texts = this.#texts;
+    const readable = (/** @type {string} */ word) => readableValue(word, this.#tag);
     const reset = html`<button
       type="button"
       class="link"
-      aria-label="${label}: reset to ${readableValue(defaultValue)}"
+      aria-label=${texts.resetOne({ label, value: readable(defaultValue) })}
       @click=${() => this.#set(option, defaultValue)}
     >
-      Reset to ${readableValue(defaultValue)}
+      ${texts.reset({ value: readable(defaultValue) })}
     </button>`;
     return html`<div class="option ${isDefault(option) ? '' : 'changed'}">
       ${this.#control(option, descriptionId)}
       <p class="note" id=${descriptionId}>
-        ${reword(sentence)} <cite>${section}</cite> ${value === defaultValue ? nothing : reset}
-        ${nodeValues ? html`<strong>Different on ${nodeValues.replace(/\w+/g, readableValue)}.</strong>` : nothing}
+        ${sentence} <cite>${section}</cite> ${value === defaultValue ? nothing : reset}
+        ${nodeValues ? html`<strong>${texts.different({ values: nodeValues.replace(/\w+/g, readable) })}</strong>` : nothing}
       </p>
       <p class="error" role="alert">${withCode(error)}</p>
     </div>`;
@@ -202,7 +225,7 @@ export class OptionsPanel {
       return html`<label
         >${label}
         <select aria-describedby=${descriptionId} .value=${live(value)} @change=${change}>
-          ${kind.word.map((word) => html`<option value=${word} ?selected=${word === value}>${word}</option>`)}
+          ${kind.word.map((word) => html`<option value=${word} ?selected=${word === value}>${choiceName(word, this.#tag)}</option>`)}
         </select></label
       >`;
     }
@@ -215,7 +238,7 @@ export class OptionsPanel {
       >${label}
       <input
         size=${FIELD_SIZES[kind] ?? DEFAULT_FIELD_SIZE}
-        title=${EXAMPLES[kind] ? `For example ${EXAMPLES[kind]}` : nothing}
+        title=${EXAMPLES[kind] ? this.#texts.example({ example: EXAMPLES[kind] }) : nothing}
         autocomplete="off"
         spellcheck="false"
         aria-describedby=${descriptionId}
@@ -241,7 +264,7 @@ export class OptionsPanel {
       return;
     }
     this.#invalidOption = name;
-    if (wanted === '') this.#app.setFeedback('options', `“${label}” is empty. Enter a value.`);
+    if (wanted === '') this.#app.setFeedback('options', this.#texts.empty({ label }));
     else if (applyTyped(this.#app, 'options', `set ${name} ${wanted}`)) this.#drafts.delete(name);
   }
 

@@ -10,10 +10,13 @@ import { ref } from 'lit-html/directives/ref.js';
 import uPlot from 'uplot';
 import { epochClass } from '../../../core/model/epoch-colors.js';
 import { formatDuration, formatMoment } from '../../../core/model/format.js';
+import { localName } from '../../../core/model/names.js';
 import { travelAndShow } from '../model/hand-over.js';
 import { buildCharts, describePoint, layoutLeaderships } from '../model/metric-charts.js';
 import { seenEnd } from '../model/seen-end.js';
 import { watchSize } from '../../../core/widgets/resize.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { plotTexts } from '../texts/plots.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../model/metric-charts.js').Chart} Chart */
@@ -73,12 +76,20 @@ export class PlotsPanel {
     app.signal.addEventListener('abort', () => this.#charts.forEach(({ plot }) => plot?.destroy()));
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return plotTexts(this.#tag);
+  }
+
   render() {
     if (this.#host.hidden || this.#app.signal.aborted) return;
     const wait = this.#renderedAt + RENDER_EVERY - performance.now();
     if (wait > 0) return this.#renderAfter(wait);
     const { session } = this.#app;
-    const { runId, jumpId, view, vocabulary } = session;
+    const { runId, jumpId, view } = session;
     if (!this.#colorProbe.isConnected) this.#host.append(this.#colorProbe);
     this.#colors = this.#readColors();
     const position = [runId, jumpId, view.timeline.branch, view.now, view.steps, this.#axisEnd];
@@ -88,11 +99,11 @@ export class PlotsPanel {
     if (!metrics) return;
     this.#renderedAt = performance.now();
     this.#renderedMoment = moment;
-    this.#updateCharts(buildCharts(metrics, vocabulary));
+    this.#updateCharts(buildCharts(metrics, vocabularyOf(this.#app), this.#tag));
     render(this.#template(metrics), this.#host);
     for (const drawn of this.#charts.values()) {
       this.#draw(drawn);
-      updateCaption(drawn);
+      updateCaption(drawn, this.#tag);
     }
   }
 
@@ -131,8 +142,8 @@ export class PlotsPanel {
 
   /** @param {Metrics} metrics */
   #template(metrics) {
-    return html`<div class="scroll plots" tabindex="0" role="group" aria-label="Metrics of each server">
-      <ul class="plot-legend" aria-label="Nodes">
+    return html`<div class="scroll plots" tabindex="0" role="group" aria-label=${this.#texts.label}>
+      <ul class="plot-legend" aria-label=${this.#texts.legend}>
         ${metrics.nodes.map(
           ({ name }, i) =>
             html`<li>
@@ -140,7 +151,7 @@ export class PlotsPanel {
                 class="plot-swatch ${i >= COLOR_COUNT ? 'dashed' : ''}"
                 .style="--swatch: var(--plot-${i % COLOR_COUNT})"
               ></i
-              >${name}
+              >${localName(name, this.#tag)}
             </li>`,
         )}
       </ul>
@@ -153,8 +164,9 @@ export class PlotsPanel {
 
   /** @param {Metrics} metrics */
   #leadershipTemplate(metrics) {
-    const { view, vocabulary } = this.#app.session;
-    const { rows, summary } = layoutLeaderships(metrics, view, this.#axisEnd);
+    const { view } = this.#app.session;
+    const texts = this.#texts.leaders;
+    const { rows, summary } = layoutLeaderships(metrics, view, this.#axisEnd, this.#tag);
     const titleId = `${this.#app.id}-plot-leaders`;
     const seek = (/** @type {MouseEvent} */ event) => {
       const { left, width } = /** @type {HTMLElement} */ (event.currentTarget).getBoundingClientRect();
@@ -165,16 +177,19 @@ export class PlotsPanel {
      * @param {import('../model/metric-charts.js').LeadershipSpan} span
      */
     const block = (name, { from, to, period: { epoch, from: start, until = metrics.now } }) => {
-      const epochText = epoch ? `, ${vocabulary.epoch} ${epoch.text}` : '';
+      const span = { name, from: formatMoment(start), to: formatMoment(until) };
+      const title = epoch
+        ? texts.spanInEpoch({ ...span, epoch: vocabularyOf(this.#app).epoch, number: epoch.text })
+        : texts.span(span);
       return html`<i
         class="leadership ${epochClass(epoch)}"
         .style="left: ${from * 100}%; width: ${(to - from) * 100}%"
-        title="${name} leads${epochText}: ${formatMoment(start)} to ${formatMoment(until)}"
+        title=${title}
         >${epoch?.text ?? nothing}</i
       >`;
     };
     return html`<figure class="plot" aria-labelledby=${titleId}>
-      <figcaption id=${titleId}><b>Leaders</b> <span class="muted">share of the time</span></figcaption>
+      <figcaption id=${titleId}><b>${texts.title}</b> <span class="muted">${texts.unit}</span></figcaption>
       <div class="leaderships">
         ${rows.map(
           ({ name, share, spans }) =>
@@ -206,32 +221,33 @@ export class PlotsPanel {
 
   /** @param {Metrics} metrics */
   #table({ nodes, now }) {
-    const { lead_attempts: attempts, committed } = this.#app.session.vocabulary;
+    const { lead_attempts: attempts, committed } = vocabularyOf(this.#app);
+    const texts = this.#texts.totals;
     const time = (/** @type {number | undefined} */ micros) => (micros === undefined ? '–' : formatDuration(micros));
     /** @type {[title: string, value: (node: Metrics['nodes'][number]) => number | string][]} */
     const columns = [
-      ['led', ({ totals }) => time(totals.led)],
-      ['messages sent', ({ totals }) => totals.sent],
-      ['received', ({ totals }) => totals.received],
-      ['bytes sent', ({ totals }) => totals.sent_bytes],
-      ['received', ({ totals }) => totals.received_bytes],
-      [`highest ${committed}`, ({ totals }) => totals.committed],
-      ['time to commit, median', ({ commit }) => time(commit.median)],
-      ['99% within', ({ commit }) => time(commit.p99)],
+      [texts.led, ({ totals }) => time(totals.led)],
+      [texts.messagesSent, ({ totals }) => totals.sent],
+      [texts.received, ({ totals }) => totals.received],
+      [texts.bytesSent, ({ totals }) => totals.sent_bytes],
+      [texts.received, ({ totals }) => totals.received_bytes],
+      [texts.highest({ committed }), ({ totals }) => totals.committed],
+      [texts.median, ({ commit }) => time(commit.median)],
+      [texts.p99, ({ commit }) => time(commit.p99)],
     ];
     if (attempts !== '') {
       columns.unshift(
-        [`${attempts} started`, ({ totals }) => totals.lead_attempts],
-        ['won', ({ totals }) => totals.lead_successes],
+        [texts.started({ attempts }), ({ totals }) => totals.lead_attempts],
+        [texts.won, ({ totals }) => totals.lead_successes],
       );
     }
     return html`<table class="plain totals">
       <caption>
-        Totals after ${formatMoment(now)}
+        ${texts.title({ time: formatMoment(now) })}
       </caption>
       <thead>
         <tr>
-          <th scope="col">server</th>
+          <th scope="col">${texts.server}</th>
           ${columns.map(([title]) => html`<th scope="col">${title}</th>`)}
         </tr>
       </thead>
@@ -239,8 +255,8 @@ export class PlotsPanel {
         ${nodes.map(
           (node) =>
             html`<tr>
-              <th scope="row">${node.name}</th>
-              ${columns.map(([, value]) => html`<td>${value(node).toLocaleString('en')}</td>`)}
+              <th scope="row">${localName(node.name, this.#tag)}</th>
+              ${columns.map(([, value]) => html`<td>${value(node).toLocaleString(this.#tag)}</td>`)}
             </tr>`,
         )}
       </tbody>
@@ -308,7 +324,7 @@ export class PlotsPanel {
       axes: this.#axes(isHistogram ? histogramTicks(drawn) : TIME_TICKS),
       // uPlot takes the first series for the x values.
       series: [{}, ...drawn.chart.lines.map((line, i) => this.#series(drawn.chart, line.node, i))],
-      hooks: { setCursor: [(plot) => showPointedValue(drawn, plot.cursor)] },
+      hooks: { setCursor: [(plot) => showPointedValue(drawn, plot.cursor, this.#tag)] },
     };
   }
 
@@ -334,7 +350,7 @@ export class PlotsPanel {
       font: `12px ${getComputedStyle(this.#host).fontFamily}`,
       ticks: { show: false },
     };
-    const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 1 });
+    const compact = new Intl.NumberFormat(this.#tag, { notation: 'compact', maximumFractionDigits: 1 });
     return [
       { ...style, size: 22, gap: 3, grid: { show: false }, ...xTicks },
       {
@@ -405,19 +421,21 @@ function histogramRange({ xs }) {
 /**
  * @param {DrawnChart} drawn
  * @param {uPlot.Cursor} cursor its `left` is negative while the pointer is outside the plot
+ * @param {string} tag
  */
-function showPointedValue(drawn, { idx, left = -1 }) {
+function showPointedValue(drawn, { idx, left = -1 }, tag) {
   drawn.pointed = left >= 0 && typeof idx === 'number' ? idx : undefined;
-  updateCaption(drawn);
+  updateCaption(drawn, tag);
 }
 
 /**
  * Describes the point under the pointer, else the whole chart.
  *
  * @param {DrawnChart} drawn
+ * @param {string} tag
  */
-function updateCaption({ chart, caption, pointed }) {
+function updateCaption({ chart, caption, pointed }, tag) {
   if (!caption) return;
   const isPoint = pointed !== undefined && pointed < chart.xs.length;
-  caption.textContent = isPoint ? describePoint(chart, pointed) : chart.summary;
+  caption.textContent = isPoint ? describePoint(chart, pointed, tag) : chart.summary;
 }

@@ -2,11 +2,12 @@
 
 import { html, nothing } from 'lit-html';
 import { NON_MEMBER, findObserver, membershipOf } from '../../../core/model/membership.js';
-import { findLeader, nodeProblem } from '../../../core/model/selectors.js';
+import { findLeader } from '../../../core/model/selectors.js';
 import { pageNames } from '../../../core/texts/names.js';
-import { ENGLISH } from '../../../core/texts/languages.js';
 import { openButtonMenu } from '../../../core/widgets/menu.js';
+import { roleOrProblem } from '../model/local-words.js';
 import { addServer, removeServer } from '../model/resize-cluster.js';
+import { stateTexts } from '../texts/state.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
@@ -36,12 +37,13 @@ function showRefusal(app, text) {
 export function resizeButtons(app) {
   if (!app.session.vocabulary.can_add_nodes) return nothing;
   if (refusals.get(app)?.situation !== situationOf(app)) refusals.delete(app);
+  const texts = stateTexts(app.language.tag).resize;
   const choose = (/** @type {Event} */ event) => openRemovalMenu(app, /** @type {HTMLElement} */ (event.currentTarget));
   return html`<div class="row">
-      <button type="button" @click=${() => showRefusal(app, addServer(app))}>Add a server</button>
-      <button type="button" aria-haspopup="menu" @click=${choose}>Remove a server…</button>
+      <button type="button" @click=${() => showRefusal(app, addServer(app))}>${texts.add}</button>
+      <button type="button" aria-haspopup="menu" @click=${choose}>${texts.remove}</button>
     </div>
-    <p class="error" role="alert">${pageNames(refusals.get(app)?.text ?? '', ENGLISH)}</p>`;
+    <p class="error" role="alert">${pageNames(refusals.get(app)?.text ?? '', app.language)}</p>`;
 }
 
 /**
@@ -50,10 +52,11 @@ export function resizeButtons(app) {
  */
 function openRemovalMenu(app, button) {
   const { view } = app.session;
+  const { tag } = app.language;
   const observer = findObserver(view) ?? view.nodes[0];
   const members = view.nodes.filter(({ id }) => membershipOf(observer, id) !== NON_MEMBER);
   const commands = members.map((card) => ({
-    label: `Remove ${card.name} (${nodeProblem(card) || card.node.role})`,
+    label: stateTexts(tag).resize.removeOne({ name: card.name, role: roleOrProblem(card, tag) }),
     run: () => showRefusal(app, removeServer(app, card.id)),
   }));
   const choice = openButtonMenu(button, commands);

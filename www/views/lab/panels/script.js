@@ -3,6 +3,7 @@
 import { html, nothing, render } from 'lit-html';
 import { keyLabel } from '../../../core/widgets/keys.js';
 import { isInPast } from '../model/seen-end.js';
+import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').Story} Story */
@@ -27,6 +28,14 @@ export class ScriptPanel {
     this.#app = app;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return panelTexts(this.#tag).script;
+  }
+
   focus() {
     /** @type {HTMLElement | null} */ (this.#host.querySelector('.row button'))?.focus();
   }
@@ -45,24 +54,26 @@ export class ScriptPanel {
   }
 
   #emptyTemplate() {
-    return html`<p class="muted">This run has no script, as a story has.</p>`;
+    return html`<p class="muted">${this.#texts.none}</p>`;
   }
 
   /** @param {Story} scenario */
   #template({ title, story, lines }) {
     const { scriptPosition, view } = this.#app.session;
     const { by_hand: waitsForUser, due, failed } = scriptPosition;
+    const { translate } = this.#app.language;
     const isLineDue = due !== undefined && due <= view.now;
     const canPlay = waitsForUser || isLineDue;
-    return html`<h3>${title || 'This run'}</h3>
-      ${story === '' ? nothing : html`<p class="story">${story}</p>`}
+    return html`<h3>${title ? translate(title.trim()) : this.#texts.untitled}</h3>
+      ${story === '' ? nothing : html`<p class="story">${translate(story.trim())}</p>`}
       <div class="row">
         <button type="button" ?disabled=${!canPlay} @click=${() => this.#app.run('next-event')}>
-          Play the next line (${keyLabel('next-event')})
+          ${this.#texts.playLine({ key: keyLabel('next-event') })}
         </button>
-        <span class="muted">${describeProgress(lines.length, scriptPosition, this.#app.session)}</span>
+        <span class="muted">${describeProgress(lines.length, scriptPosition, this.#app.session, this.#tag)}</span>
       </div>
-      ${failed ? html`<p class="error" role="alert">${failed}.</p>` : nothing} ${linesTemplate(lines, scriptPosition)}`;
+      ${failed ? html`<p class="error" role="alert">${failed}.</p>` : nothing}
+      ${linesTemplate(lines, scriptPosition, this.#tag)}`;
   }
 }
 
@@ -70,19 +81,23 @@ export class ScriptPanel {
  * @param {number} lineCount
  * @param {ScriptPosition} position
  * @param {App['session']} session
+ * @param {string} tag
  */
-function describeProgress(lineCount, { next, failed }, session) {
-  if (failed) return 'The script has stopped.';
+function describeProgress(lineCount, { next, failed }, session, tag) {
+  const texts = panelTexts(tag).script;
+  if (failed) return texts.stopped;
   const hasEnded = lineCount > 0 && next >= lineCount;
-  if (hasEnded) return 'The script has ended. The cluster continues.';
-  return `${next} of ${lineCount} lines${isInPast(session) ? ', in the past' : ''}`;
+  if (hasEnded) return texts.ended;
+  return texts.progress({ done: next, total: lineCount, isInPast: isInPast(session) });
 }
 
 /**
  * @param {string[]} lines
  * @param {ScriptPosition} position
+ * @param {string} tag
  */
-function linesTemplate(lines, position) {
+function linesTemplate(lines, position, tag) {
+  const texts = panelTexts(tag).script;
   const { next } = position;
   const isLong = lines.length > MAX_LINES;
   const first = isLong ? Math.max(0, next - NEAR_LINES) : 0;
@@ -94,8 +109,8 @@ function linesTemplate(lines, position) {
       <code>${line}</code>
     </li>`;
   });
-  return html`${isLong ? html`<p class="muted">Lines ${first + 1} to ${first + shown.length} are shown.</p>` : nothing}
-    <ol class="script scroll" tabindex="0" aria-label="Script" start=${first + 1}>
+  return html`${isLong ? html`<p class="muted">${texts.excerpt({ first: first + 1, last: first + shown.length })}</p>` : nothing}
+    <ol class="script scroll" tabindex="0" aria-label=${texts.label} start=${first + 1}>
       ${items}
     </ol>`;
 }

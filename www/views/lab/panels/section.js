@@ -2,7 +2,9 @@
 
 import { html, render } from 'lit-html';
 import { errorMessage } from '../../../core/model/errors.js';
+import { withTexts } from '../../../core/texts/catalogs.js';
 import { appsOnScreen } from '../model/compared-apps.js';
+import { labTexts } from '../texts/lab.js';
 import { EachCluster } from './each-cluster.js';
 
 /**
@@ -43,9 +45,9 @@ export class Section {
 
   /** @param {string | undefined} summary */
   #renderHeading(summary) {
-    const { title } = this.info;
+    const { id, title } = this.info;
     render(
-      html`<h2>${typeof title === 'string' ? title : title(this.#app)}</h2>
+      html`<h2>${title?.(this.#app) ?? labTexts(this.#app.language.tag).sections[id]}</h2>
         <span>${summary}</span>`,
       this.#heading,
     );
@@ -54,7 +56,7 @@ export class Section {
   #summarize() {
     const { summary, isPerCluster } = this.info;
     const apps = isPerCluster ? appsOnScreen(this.#app) : [this.#app];
-    return apps.map(({ session }) => summary?.(session)).join(' | ');
+    return apps.map((app) => summary?.(app)).join(' | ');
   }
 
   render() {
@@ -90,6 +92,7 @@ export class Section {
     this.#body.setAttribute('aria-busy', 'true');
     try {
       const PanelClass = await this.info.load();
+      await withTexts(undefined);
       if (this.#app.signal.aborted) return;
       this.#body.textContent = '';
       this.#panel = this.info.isPerCluster
@@ -97,7 +100,7 @@ export class Section {
         : new PanelClass(this.#body, this.#app, this.#stage);
       if (this.element.open && !this.element.closest('[hidden]')) this.#panel.render();
     } catch (error) {
-      this.#body.textContent = `This section could not be loaded: ${errorMessage(error)}.`;
+      this.#body.textContent = labTexts(this.#app.language.tag).sectionFailed({ error: errorMessage(error) });
       // Unfolding it again is another try.
       this.element.addEventListener('toggle', () => (this.#loading = undefined), { once: true });
     } finally {

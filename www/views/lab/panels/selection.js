@@ -3,6 +3,8 @@
 import { html, nothing } from 'lit-html';
 import { menuOf } from '../../../core/session/menus.js';
 import { thingKey } from '../../../core/model/labels.js';
+import { labTexts } from '../texts/lab.js';
+import { stateTexts } from '../texts/state.js';
 import { actionForm } from './action-form.js';
 import { describeClient, describeLink, describeMessage, describeNode } from './inspector-facts.js';
 import { applyTyped } from './typed-step.js';
@@ -36,6 +38,14 @@ export class SelectionView {
     this.#update = update;
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return stateTexts(this.#tag).inspector;
+  }
+
   /** @param {ActionRequest} request */
   openForm(request) {
     this.#form = request;
@@ -55,7 +65,7 @@ export class SelectionView {
     const canAsk = thing.kind !== 'link' && this.#app.canShow('causes');
     return html`<p class="row">
         <span class="state">${state}</span>
-        ${canAsk ? html`<button type="button" class="link" @click=${askWhy}>Why?</button>` : nothing}
+        ${canAsk ? html`<button type="button" class="link" @click=${askWhy}>${this.#texts.why}</button>` : nothing}
       </p>
       ${this.#buttons(thing, title)} ${this.#form ? this.#formTemplate(this.#form) : nothing} ${facts}`;
   }
@@ -65,16 +75,16 @@ export class SelectionView {
    * @returns {Description | undefined}
    */
   #describe(thing) {
-    const { session, player } = this.#app;
+    const { session } = this.#app;
     const { view } = session;
-    if (thing.kind === 'link') return describeLink(thing.from, thing.to, view);
+    if (thing.kind === 'link') return describeLink(thing.from, thing.to, view, this.#tag);
     if (thing.kind === 'node') {
       const card = view.nodes.find(({ id }) => id === thing.id);
-      return card && describeNode(card, session, player.now);
+      return card && describeNode(card, this.#app);
     }
     if (thing.kind === 'client') {
       const client = view.clients.find(({ id }) => id === thing.id);
-      return client && describeClient(client, view);
+      return client && describeClient(client, view, this.#tag);
     }
     const message = view.messages.find(({ id }) => id === thing.id);
     if (message) {
@@ -83,7 +93,7 @@ export class SelectionView {
       this.#message = { message, contents: contents ?? [] };
     }
     if (this.#message?.message.id !== thing.id) return undefined;
-    return describeMessage(this.#message.message, message !== undefined, this.#message.contents, session);
+    return describeMessage(this.#message.message, message !== undefined, this.#message.contents, this.#app);
   }
 
   /**
@@ -99,13 +109,13 @@ export class SelectionView {
       const { left, bottom } = /** @type {HTMLElement} */ (event.currentTarget).getBoundingClientRect();
       this.#app.show('menu', { thing, at: { x: left, y: bottom } });
     };
-    return html`<div class="row actions" role="group" aria-label="Actions for ${title}">
+    return html`<div class="row actions" role="group" aria-label=${this.#texts.actions({ thing: title })}>
       ${(groupEnd < 0 ? actions : actions.slice(0, groupEnd)).map(
         (action) =>
           html`<button
             type="button"
             ?disabled=${action.disabledReason !== undefined}
-            title=${tooltip(action)}
+            title=${tooltip(action, this.#tag)}
             @click=${() => this.#app.runAction(thing, action, 'inspector')}
           >
             ${action.label}
@@ -114,7 +124,13 @@ export class SelectionView {
       ${
         groupEnd < 0
           ? nothing
-          : html`<button type="button" aria-haspopup="menu" aria-label="More" title="More" @click=${openMenu}>
+          : html`<button
+              type="button"
+              aria-haspopup="menu"
+              aria-label=${this.#texts.more}
+              title=${this.#texts.more}
+              @click=${openMenu}
+            >
               …
             </button>`
       }
@@ -128,12 +144,15 @@ export class SelectionView {
       this.#update();
     };
     const submit = (/** @type {string} */ step) => applyTyped(this.#app, 'inspector', step) && close();
-    return actionForm(thing, action, submit, close);
+    return actionForm(thing, action, submit, close, this.#tag);
   }
 }
 
-/** @param {Action} action */
-function tooltip({ label, key, disabledReason }) {
-  if (disabledReason) return `${label}: not possible because ${disabledReason}`;
-  return key ? `${label} (${key})` : label;
+/**
+ * @param {Action} action
+ * @param {string} tag
+ */
+function tooltip({ label, key, disabledReason }, tag) {
+  if (disabledReason) return stateTexts(tag).inspector.impossible({ action: label, reason: disabledReason });
+  return key ? labTexts(tag).withKey({ label, key }) : label;
 }

@@ -2,7 +2,11 @@
 // marked.
 
 import { html, nothing, render } from 'lit-html';
-import { findOutliers, nodeProblem, tracksCommits } from '../../../core/model/selectors.js';
+import { localName } from '../../../core/model/names.js';
+import { commitWord } from '../../../core/model/protocol-words.js';
+import { findOutliers, tracksCommits } from '../../../core/model/selectors.js';
+import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
+import { stateTexts } from '../texts/state.js';
 import { epochBadge } from './inspector-facts.js';
 import { resizeButtons } from './resize-buttons.js';
 
@@ -27,7 +31,11 @@ export class ServersPanel {
 
   render() {
     const { session, selection } = this.#app;
-    const { view, vocabulary } = session;
+    const { view } = session;
+    const { tag } = this.#app.language;
+    const texts = stateTexts(tag);
+    const vocabulary = vocabularyOf(this.#app);
+    const committed = view.commit_words ? commitWord(view.commit_words.index, tag) : vocabulary.committed;
     const servers = view.nodes;
     const hasEpochs = servers.some(({ node }) => node.epoch);
     const hasCommits = servers.some(tracksCommits);
@@ -38,11 +46,11 @@ export class ServersPanel {
       const select = () => this.#app.select(isSelected ? undefined : { kind: 'node', id });
       // The button is there for the keyboard: its click reaches the row.
       return html`<tr class=${card.up ? '' : 'down'} @click=${select}>
-        <th scope="row"><button type="button" aria-pressed=${isSelected}>${name}</button></th>
-        <td>${nodeProblem(card) || node.role}</td>
+        <th scope="row"><button type="button" aria-pressed=${isSelected}>${localName(name, tag)}</button></th>
+        <td>${roleOrProblem(card, tag)}</td>
         ${hasEpochs ? html`<td>${epochBadge(node.epoch)}</td>` : nothing}
         ${hasCommits ? html`<td>${tracksCommits(card) ? node.committed : nothing}</td>` : nothing}
-        <td class="store">${storeText(card, outliers)}</td>
+        <td class="store">${storeText(card, outliers, tag)}</td>
       </tr>`;
     };
     render(
@@ -50,11 +58,11 @@ export class ServersPanel {
           <table class="plain servers">
             <thead>
               <tr>
-                <th scope="col"><span class="visually-hidden">server</span></th>
-                <th scope="col">role</th>
+                <th scope="col"><span class="visually-hidden">${texts.server}</span></th>
+                <th scope="col">${texts.servers.role}</th>
                 ${hasEpochs ? html`<th scope="col">${vocabulary.epoch}</th>` : nothing}
-                ${hasCommits ? html`<th scope="col">${view.commit_words?.index ?? vocabulary.committed}</th>` : nothing}
-                <th scope="col">store</th>
+                ${hasCommits ? html`<th scope="col">${committed}</th>` : nothing}
+                <th scope="col">${texts.servers.store}</th>
               </tr>
             </thead>
             <tbody>
@@ -83,10 +91,12 @@ function findStoreOutliers(nodes) {
 /**
  * @param {NodeCard} card
  * @param {Map<string, Set<string>>} outliers
+ * @param {string} tag
  */
-function storeText({ up, node: { store } }, outliers) {
-  if (!store?.length) return html`<span class="muted">${store ? 'empty' : 'none'}</span>`;
-  const differs = html`<b title="Differs from other servers"> ≠</b>`;
+function storeText({ up, node: { store } }, outliers, tag) {
+  const texts = stateTexts(tag).servers;
+  if (!store?.length) return html`<span class="muted">${store ? texts.emptyStore : texts.noStore}</span>`;
+  const differs = html`<b title=${texts.differs}> ≠</b>`;
   const pairs = store.map(([key, value]) => [`${key}=${value}`, up && outliers.get(key)?.has(value) ? differs : '']);
   return pairs.map((pair, at) => [at > 0 ? ', ' : '', pair]);
 }

@@ -4,6 +4,7 @@ import { html } from 'lit-html';
 import { commandLabel } from '../../../core/model/commands.js';
 import { overwrites } from '../../../core/model/selectors.js';
 import { PRESETS } from '../model/summaries.js';
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
@@ -22,15 +23,15 @@ export function switchStore(app) {
 
 /** @param {App} app */
 function switchButton(app) {
-  const label = `Start over with a store that ${overwrites(app.session.settings) ? 'refuses' : 'overwrites'}`;
+  const texts = labTexts(app.language.tag).store;
+  const label = overwrites(app.session.settings) ? texts.useRefusing : texts.useOverwriting;
   return html`<button type="button" class="link" @click=${() => switchStore(app)}>${label}</button>`;
 }
 
 /** @param {App} app */
 export function describeStore(app) {
-  const rule = overwrites(app.session.settings)
-    ? 'This store overwrites: a write replaces the value of its key.'
-    : 'This store refuses a write to a key that it has, until the key is deleted.';
+  const texts = labTexts(app.language.tag).store;
+  const rule = overwrites(app.session.settings) ? texts.overwrites : texts.refuses;
   return html`${rule} ${switchButton(app)}`;
 }
 
@@ -45,5 +46,6 @@ export function describeRefusal(app) {
   if (view.traffic || scriptPosition.next < scenario.lines.length) return undefined;
   const [newest] = view.clients.flatMap(({ last }) => last ?? []).sort((one, other) => other.at - one.at);
   if (newest?.outcome?.type !== 'key_exists') return undefined;
-  return html`${commandLabel(newest.content)} was refused, because this store does not overwrite. ${switchButton(app)}`;
+  const sentence = labTexts(app.language.tag).store.refused({ command: commandLabel(newest.content) });
+  return html`${sentence} ${switchButton(app)}`;
 }

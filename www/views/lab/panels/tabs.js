@@ -3,16 +3,15 @@
 
 import { html, render } from 'lit-html';
 import { prefersStillness } from '../../../core/widgets/motion.js';
-import { TABS } from './index.js';
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('./section.js').Section} Section */
-/** @typedef {keyof typeof TABS} TabName */
+/** @typedef {import('./index.js').TabName} TabName */
 
 export class Tabs {
   #host;
   #sections;
-  #idPrefix;
-  #onChoose;
+  #app;
   /** Those that have a section. */
   names;
   chosen;
@@ -20,14 +19,12 @@ export class Tabs {
   /**
    * @param {HTMLElement} host
    * @param {Section[]} sections
-   * @param {string} idPrefix
-   * @param {() => void} onChoose
+   * @param {import('../../../core/session/app.js').App} app
    */
-  constructor(host, sections, idPrefix, onChoose) {
+  constructor(host, sections, app) {
     this.#host = host;
     this.#sections = sections;
-    this.#idPrefix = idPrefix;
-    this.#onChoose = onChoose;
+    this.#app = app;
     this.names = [...new Set(sections.map(({ info }) => info.tab))];
     this.chosen = this.names[0];
     host.hidden = sections.length === 0;
@@ -40,7 +37,7 @@ export class Tabs {
     if (!tab || tab === this.chosen) return;
     this.chosen = tab;
     this.#renderTabs();
-    this.#onChoose();
+    this.#app.update();
   }
 
   /**
@@ -65,7 +62,8 @@ export class Tabs {
   }
 
   #renderTabs() {
-    const prefix = this.#idPrefix;
+    const prefix = this.#app.id;
+    const texts = labTexts(this.#app.language.tag);
     const tab = (/** @type {TabName} */ name) =>
       html`<button
         type="button"
@@ -77,7 +75,7 @@ export class Tabs {
         @click=${() => this.#open(name)}
         @keydown=${this.#handleKey}
       >
-        ${TABS[name]}
+        ${texts.tabs[name]}
       </button>`;
     const panel = (/** @type {TabName} */ name) =>
       html`<div
@@ -90,7 +88,7 @@ export class Tabs {
         ${this.#sectionsOf(name).map(({ element }) => element)}
       </div>`;
     render(
-      html`<div class="tab-list" role="tablist" aria-label="Panels">${this.names.map(tab)}</div>
+      html`<div class="tab-list" role="tablist" aria-label=${texts.tabList}>${this.names.map(tab)}</div>
         ${this.names.map(panel)}`,
       this.#host,
     );

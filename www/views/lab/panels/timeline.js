@@ -18,6 +18,8 @@ import {
   trackLength,
 } from '../model/timeline-track.js';
 import { watchSize } from '../../../core/widgets/resize.js';
+import { vocabularyOf } from '../model/local-words.js';
+import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').View} View */
@@ -98,6 +100,14 @@ export class TimelineSlider {
     });
   }
 
+  get #tag() {
+    return this.#app.language.tag;
+  }
+
+  get #texts() {
+    return labTexts(this.#tag).timeline;
+  }
+
   /** @param {number} now the virtual time on screen */
   tick(now) {
     const track = this.#track;
@@ -128,7 +138,7 @@ export class TimelineSlider {
           class="track ${isLive ? '' : 'in-past'}"
           role="slider"
           tabindex="0"
-          aria-label="Time in the run"
+          aria-label=${this.#texts.label}
           aria-valuemin="0"
           aria-valuemax=${Math.round(track.length / 1000)}
           aria-valuenow=${announced.value}
@@ -144,8 +154,8 @@ export class TimelineSlider {
           <svg class="marks" aria-hidden="true">${this.#scale(track)} ${this.#marks(track)} ${this.#causes(track)}</svg>
           <div class="playhead"></div>
         </div>
-        <p title=${isLive ? 'Virtual time' : 'A change here starts a new branch'}>
-          ${this.#time}<span class="past-note" ?hidden=${isLive}>In the past</span>
+        <p title=${isLive ? this.#texts.virtualTime : this.#texts.pastHint}>
+          ${this.#time}<span class="past-note" ?hidden=${isLive}>${this.#texts.pastNote}</span>
         </p>`,
       this.#host,
     );
@@ -171,7 +181,7 @@ export class TimelineSlider {
     }
     const length = this.#drag && current ? current : trackLength(Math.max(this.#data.end, now), current);
     const size = { width, digitWidth: DIGIT_WIDTH * unit };
-    return (this.#track = layoutTrack(this.#data, now, length, size, session.vocabulary.epoch));
+    return (this.#track = layoutTrack(this.#data, now, length, size, vocabularyOf(this.#app).epoch));
   }
 
   /** @param {Track} track */
@@ -249,8 +259,9 @@ export class TimelineSlider {
     if (player.isPlaying && !this.#drag && wall - this.#announced.at < ANNOUNCE_EVERY) return this.#announced;
     const rareMarks = marks.filter(({ event }) => event.kind !== 'commit');
     const mark = findMarkNear(rareMarks, playhead, MARK_WIDTH / 2 / Math.max(1, this.#size.width));
-    const title = mark && markTitle(mark.event, length);
-    const text = describePosition(this.#data, now, length, session.vocabulary.epoch, !isInPast(session), title);
+    const title = mark && markTitle(mark.event, length, this.#tag);
+    const { epoch } = vocabularyOf(this.#app);
+    const text = describePosition(this.#data, now, length, epoch, !isInPast(session), title, this.#tag);
     return (this.#announced = { text, value: Math.round(now / 1000), at: wall });
   }
 
@@ -294,7 +305,7 @@ export class TimelineSlider {
     const { width, unit } = this.#size;
     const { marks, length } = /** @type {Track} */ (this.#track);
     const mark = findMarkNear(marks, x / width, (REACH * unit) / width);
-    return mark ? markTitle(mark.event, length) : formatTrackTime(timeAt(x / width, length), length);
+    return mark ? markTitle(mark.event, length, this.#tag) : formatTrackTime(timeAt(x / width, length), length);
   }
 
   /** @param {number} x in pixels */

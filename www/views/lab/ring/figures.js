@@ -3,11 +3,13 @@
 // Heads, timers, counts, messages and people are the marks of the stage. This file adds what only the Lab shows;
 // views/lab/styles/ring.css has its colors, and shows some texts only on hover.
 
-import { truncate } from '../../../core/model/format.js';
 import { drawEntry } from '../../stage/log-shapes.js';
 import { drawMessage as drawStageMessage } from '../../stage/message-shapes.js';
 import { drawClient as drawPerson, drawCount, drawHead, drawTimer } from '../../stage/shapes.js';
 import { fit, textWidth as stageTextWidth } from '../../stage/text.js';
+import { entryText, textsOf } from '../../stage/words.js';
+import { cutToLength, lengthOf } from '../model/text-length.js';
+import { ringTexts } from '../texts/ring.js';
 import { RIM_WIDTH, round } from './geometry.js';
 
 /** @typedef {import('../../../core/model/types.js').RoleMark} RoleMark */
@@ -87,9 +89,10 @@ export const crownHeight = (r, isDense) => 8.1 * headUnit(r, isDense);
  * @param {NodeFace} face
  * @param {{ r: number, textWidth?: number }} disc
  * @param {boolean} isDense
+ * @param {string} tag
  * @returns {ElementSpec[]}
  */
-export function drawNode(face, { r, textWidth = 280 }, isDense) {
+export function drawNode(face, { r, textWidth = 280 }, isDense, tag) {
   const unit = headUnit(r, isDense);
   const timer = face.hasTimer ? drawTimer(r / unit, 1) : [];
   // ring.js sets which share of it is left.
@@ -103,7 +106,7 @@ export function drawNode(face, { r, textWidth = 280 }, isDense) {
   if (face.isIsolated) parts.push(['circle', { class: 'isolation-ring', r: r + RIM_WIDTH + 4 }]);
   if (face.writes > 0) parts.push(...drawDisk(face.writes, r));
   const width = isDense ? Math.min(textWidth, 118) : textWidth;
-  parts.push(...drawTextOnDisc(face, r, isDense), ...drawTextBelow(face, r, width, isDense));
+  parts.push(...drawTextOnDisc(face, r, isDense, tag), ...drawTextBelow(face, r, width, isDense, tag));
   return parts;
 }
 
@@ -129,11 +132,12 @@ function drawDisk(writes, r) {
  * @param {NodeFace} face
  * @param {number} r
  * @param {boolean} isDense
+ * @param {string} tag
  * @returns {ElementSpec[]}
  */
-function drawTextOnDisc(face, r, isDense) {
+function drawTextOnDisc(face, r, isDense, tag) {
   const isSmall = r < SMALL_RADIUS;
-  const tally = isDense && !isSmall ? tallyText(face.tallies) : '';
+  const tally = isDense && !isSmall ? tallyText(face.tallies, tag) : '';
   const lines = [
     { kind: 'on-disc name', text: face.shortName, size: FONT_SIZE.name },
     { kind: 'on-disc epoch', text: face.epoch, word: isSmall ? '' : face.epochWord, size: FONT_SIZE.body },
@@ -150,7 +154,7 @@ function drawTextOnDisc(face, r, isDense) {
     const farthest = Math.max(Math.abs(y - size * 0.7), Math.abs(y));
     const width = 2 * Math.sqrt(Math.max(r * r - farthest * farthest, 100)) - 4;
     const long = `${word} ${text}`;
-    const hasRoom = word && long.length <= maxLetters(size * textScale(r), width);
+    const hasRoom = word && lengthOf(long) <= maxLetters(size * textScale(r), width);
     return [drawText(kind, hasRoom ? long : text, 0, round(y), size * textScale(r), width)];
   });
 }
@@ -159,10 +163,12 @@ function drawTextOnDisc(face, r, isDense) {
  * `2 of 5` voters, as on the stage, or `2/3 + 1/3` for two sets.
  *
  * @param {Tally[]} tallies
+ * @param {string} tag
  */
-function tallyText(tallies) {
-  const separator = tallies.length > 1 ? '/' : ' of ';
-  return tallies.map(({ granted, voters }) => `${granted.length}${separator}${voters.length}`).join(' + ');
+function tallyText(tallies, tag) {
+  const counts = tallies.map(({ granted, voters }) => ({ count: granted.length, total: voters.length }));
+  if (counts.length === 1) return ringTexts(tag).count(counts[0]);
+  return counts.map(({ count, total }) => `${count}/${total}`).join(' + ');
 }
 
 /** @param {number} r */
@@ -174,13 +180,15 @@ const textScale = (r) => Math.max(1, r / NORMAL_RADIUS);
  * @param {NodeFace} face
  * @param {number} r
  * @param {boolean} isDense
+ * @param {string} tag
  */
-function stateText({ role, isUp, isPaused, isIsolated, tallies }, r, isDense) {
-  if (!isUp) return 'crashed';
-  if (isPaused) return isDense || isIsolated ? 'paused' : `paused ${role}`.trim();
+function stateText({ role, isUp, isPaused, isIsolated, tallies }, r, isDense, tag) {
+  const texts = ringTexts(tag);
+  if (!isUp) return texts.crashed;
+  if (isPaused) return isDense || isIsolated || role === '' ? texts.paused : texts.pausedAs({ role });
   // A dense ring writes a tally on the disc, but a small disc has no room for it.
   const needsTally = tallies.length > 0 && isDense && r < SMALL_RADIUS;
-  return needsTally ? `${role} ${tallyText(tallies)}` : role;
+  return needsTally ? `${role} ${tallyText(tallies, tag)}` : role;
 }
 
 /**
@@ -190,13 +198,15 @@ function stateText({ role, isUp, isPaused, isIsolated, tallies }, r, isDense) {
  * @param {NodeFace} face
  * @param {number} r
  * @param {boolean} isDense
+ * @param {string} tag
  */
-function statusLine(face, r, isDense) {
+function statusLine(face, r, isDense, tag) {
   const { votedFor, isIsolated, drift } = face;
-  if (isIsolated && isDense) return 'isolated';
-  const state = stateText(face, r, isDense);
+  const texts = ringTexts(tag);
+  if (isIsolated && isDense) return texts.isolated;
+  const state = stateText(face, r, isDense, tag);
   const showsVote = votedFor !== '' && !isDense && !isIsolated;
-  const parts = [showsVote ? `${state} ✓${votedFor}` : state, isIsolated ? 'isolated' : '', drift];
+  const parts = [showsVote ? `${state} ✓${votedFor}` : state, isIsolated ? texts.isolated : '', drift];
   return parts.filter(Boolean).join(isDense ? ' ' : ' · ');
 }
 
@@ -207,22 +217,23 @@ function statusLine(face, r, isDense) {
  * @param {number} r
  * @param {number} width
  * @param {boolean} isDense
+ * @param {string} tag
  * @returns {ElementSpec[]}
  */
-function drawTextBelow(face, r, width, isDense) {
+function drawTextBelow(face, r, width, isDense, tag) {
   const size = FONT_SIZE.body * textScale(r);
   const isolationRing = face.isIsolated ? 6 : 0;
   const y = round(r + RIM_WIDTH + isolationRing + size * 0.9);
-  let text = statusLine(face, r, isDense);
+  let text = statusLine(face, r, isDense, tag);
   // If name and role together are too long, the name stays, because the rim shows the role as well.
   const isNameAndRole = face.name !== '' && text === face.role;
-  if (isNameAndRole && text.length > maxLetters(size, width)) text = face.name;
+  if (isNameAndRole && lengthOf(text) > maxLetters(size, width)) text = face.name;
 
   /** @type {ElementSpec[]} */
   const parts = [];
   const leadsOrCampaigns = face.isUp && !face.isDeposed && (face.mark === 'crown' || face.mark === 'seeking');
   if (text) parts.push(drawText(leadsOrCampaigns ? 'role strong' : 'role', text, 0, y, size, width));
-  if (face.tallies.length > 0 && !isDense) parts.push(...drawTallies(face.tallies, y + 24, width, r));
+  if (face.tallies.length > 0 && !isDense) parts.push(...drawTallies(face.tallies, y + 24, width, r, tag));
   return parts;
 }
 
@@ -233,14 +244,15 @@ function drawTextBelow(face, r, width, isDense) {
  * @param {number} y
  * @param {number} width
  * @param {number} r of the disc
+ * @param {string} tag
  * @returns {ElementSpec[]}
  */
-function drawTallies(tallies, y, width, r) {
+function drawTallies(tallies, y, width, r, tag) {
   const count = tallies.reduce((sum, { voters }) => sum + voters.length, tallies.length - 1);
   // Then the legend in the middle of the ring has these numbers.
   const hasNoRoom = tallies.length > 1 && (r < 50 || count > 12);
-  const text = hasNoRoom ? '' : `needs ${tallies.map(({ needed }) => needed).join(' + ')}`;
-  const textWidth = text ? text.length * FONT_SIZE.small * LETTER + 8 : 0;
+  const text = hasNoRoom ? '' : ringTexts(tag).needs({ count: tallies.map(({ needed }) => needed).join(' + ') });
+  const textWidth = text ? lengthOf(text) * FONT_SIZE.small * LETTER + 8 : 0;
   const step = Math.min(18, (width - textWidth) / count);
   const total = count * step + textWidth;
   let left = -total / 2;
@@ -262,16 +274,18 @@ function drawTallies(tallies, y, width, r) {
  *
  * @param {MessageFace} message
  * @param {'words' | 'plain' | 'small'} size how much room there is
+ * @param {string} tag
  */
-export function messageMark(message, size) {
+export function messageMark(message, size, tag) {
   const unit = size === 'small' ? 3 : UNIT;
   const hasWords = size === 'words' && !message.isLost;
-  let shapes = drawStageMessage(message, PEN, { isChip: !hasWords });
+  let shapes = drawStageMessage(message, { ...PEN, tag }, { isChip: !hasWords });
   if (hasWords && message.kind === 'entry') {
     // One line is enough, since the color tells the epoch.
-    const { text } = fit(message.text ? (message.labels ?? [message.text]) : ['entry'], PEN.minFontSize, 28, PEN);
+    const labels = (message.labels ?? [message.text]).map((label) => entryText(label, { tag }));
+    const { text } = fit(message.text ? labels : [textsOf({ tag }).entry.any], PEN.minFontSize, 28, PEN);
     const entry = drawEntry({ text }, stageTextWidth(text, PEN.minFontSize) + 3, 7.6, PEN);
-    shapes = entry.map(([tag, at, ...rest]) => [tag, { ...at, y: round(Number(at.y) - 3.8) }, ...rest]);
+    shapes = entry.map(([element, at, ...rest]) => [element, { ...at, y: round(Number(at.y) - 3.8) }, ...rest]);
   }
   const { r, width = 2 * Number(r), height = width } = shapes[0][1];
   return { shapes: scaled(shapes, unit), x: round((Number(width) * unit) / 2), y: round((Number(height) * unit) / 2) };
@@ -302,7 +316,7 @@ export function drawMessage({ shapes, x, y }, title, isLost) {
 const crossPath = (half) => `M${-half} ${-half}L${half} ${half}M${-half} ${half}L${half} ${-half}`;
 
 /**
- * @typedef {{ name: string, target: string, request: string, isWaiting: boolean, answer: string }}
+ * @typedef {{ name: string, number: string, target: string, request: string, isWaiting: boolean, answer: string }}
  *   ClientFace
  */
 
@@ -310,9 +324,10 @@ const crossPath = (half) => `M${-half} ${-half}L${half} ${half}M${-half} ${half}
  * @param {ClientFace} face
  * @param {{ width: number, height: number }} box
  * @param {boolean} isShort whether there is only one line
+ * @param {string} tag
  * @returns {ElementSpec[]}
  */
-export function drawClient(face, { width, height }, isShort) {
+export function drawClient(face, { width, height }, isShort, tag) {
   const left = -width / 2 + 11;
   const room = width - 22;
   const baseline = isShort ? 7 : 26 - height / 2;
@@ -325,7 +340,7 @@ export function drawClient(face, { width, height }, isShort) {
     ['rect', { class: 'card', x: -width / 2, y: -height / 2, width, height, rx: 8 }],
     ...scaled(drawPerson([''], 0, PEN), 3, `translate(${left + 7} ${baseline - 9})`),
     // On one line, the figure of a person stands for the word.
-    drawText('name', isShort ? face.name.replace('client ', '') : face.name, left + 21, baseline, FONT_SIZE.body, room),
+    drawText('name', isShort ? face.number : face.name, left + 21, baseline, FONT_SIZE.body, room),
   ];
   if (isShort) {
     const className = face.isWaiting ? requestClass : answerClass;
@@ -336,7 +351,7 @@ export function drawClient(face, { width, height }, isShort) {
   if (face.target) {
     parts.push(drawText('muted right', face.target, width / 2 - 11, baseline, FONT_SIZE.small, room - 115));
   }
-  const request = face.request || 'no request yet';
+  const request = face.request || ringTexts(tag).client.noRequest;
   parts.push(drawText(requestClass, request, left, baseline + 26, FONT_SIZE.small, room));
   parts.push(drawText(answerClass, face.answer, left, baseline + 50, FONT_SIZE.small, room));
   return parts;
@@ -375,8 +390,8 @@ export function drawCut(isBothWays, hasArrows) {
  */
 export function drawText(className, text, x, y, size, width) {
   const letter = BOLD_CLASSES.test(className) ? BOLD_LETTER : LETTER;
-  const fitting = Math.max(size * MIN_SCALE, Math.min(size, width / (Math.max(text.length, 1) * letter)));
-  const shown = truncate(text, Math.max(maxLetters(size, width, letter), 3));
+  const fitting = Math.max(size * MIN_SCALE, Math.min(size, width / (Math.max(lengthOf(text), 1) * letter)));
+  const shown = cutToLength(text, Math.max(maxLetters(size, width, letter), 3));
   return ['text', { class: className, x, y, 'font-size': round(fitting) }, shown];
 }
 

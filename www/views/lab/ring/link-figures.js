@@ -3,6 +3,8 @@
 import { linkDifferences, linkLabel, thingKey } from '../../../core/model/labels.js';
 import { jointMembers } from '../../../core/model/membership.js';
 import { listCuts } from '../../../core/model/partitions.js';
+import { joinItems } from '../../../core/model/punctuation.js';
+import { ringTexts } from '../texts/ring.js';
 import { FONT_SIZE, drawCut, drawText } from './figures.js';
 import { RIM_WIDTH, curveBetween, outlinePath, ringCenter, round, routeBetween } from './geometry.js';
 
@@ -16,15 +18,16 @@ import { RIM_WIDTH, curveBetween, outlinePath, ringCenter, round, routeBetween }
  * @param {string[]} ids
  * @param {number} number
  * @param {Layout} layout
+ * @param {string} tag
  * @returns {Figure}
  */
-export function partitionFigure(ids, number, layout) {
+export function partitionFigure(ids, number, layout, tag) {
   const discs = ids.flatMap((id) => layout.nodes.get(id) ?? []);
   const path = outlinePath(discs, round(layout.radius + RIM_WIDTH + (layout.isDense ? 10 : 28)));
   return {
     key: `partition ${ids[0]}`,
     classes: `partition partition-${number % 4}`,
-    label: `${ids.join(', ')} can reach only ${ids.length > 1 ? 'each other' : 'itself'}`,
+    label: ringTexts(tag).partition({ servers: joinItems(ids, tag), count: ids.length }),
     x: 0,
     y: 0,
     draw: () => [['path', { d: path }]],
@@ -37,9 +40,11 @@ export function partitionFigure(ids, number, layout) {
  *
  * @param {View} view
  * @param {Layout} layout
+ * @param {string} tag
  * @returns {Figure[]}
  */
-export function memberSetFigures(view, layout) {
+export function memberSetFigures(view, layout, tag) {
+  const texts = ringTexts(tag);
   const joint = jointMembers(view);
   if (!joint) return [];
   const outlines = /** @type {const} */ (['before', 'after']).map((when, i) => {
@@ -53,7 +58,7 @@ export function memberSetFigures(view, layout) {
     return {
       key: `member-set ${when}`,
       classes: `member-set ${when}`,
-      label: `${when}: ${needed} of ${ids.join(' ')} must agree`,
+      label: texts.members[when]({ needed, servers: ids.join(' ') }),
       x: 0,
       y: 0,
       draw: () => /** @type {ElementSpec[]} */ ([['path', { d: path }]]),
@@ -61,15 +66,17 @@ export function memberSetFigures(view, layout) {
     };
   });
   const { x, y } = ringCenter(layout.viewport);
-  const counts = [joint.before, joint.after].map(({ voters, needed }) => `${needed} of ${voters.length}`);
+  const counts = [joint.before, joint.after].map(({ voters, needed }) =>
+    texts.count({ count: needed, total: voters.length }),
+  );
   const isNarrow = layout.viewport.name === 'narrow';
   const legend = {
     key: 'member-set-legend',
     classes: 'member-set-legend',
-    label: `both must agree: ${counts.join(' before, and ')} after`,
+    label: texts.members.label({ before: counts[0], after: counts[1] }),
     x,
     y,
-    draw: () => drawMemberSetLegend(counts, isNarrow),
+    draw: () => drawMemberSetLegend(counts, isNarrow, tag),
     content: `${isNarrow} ${counts.join()}`,
   };
   return [...outlines, legend];
@@ -78,16 +85,18 @@ export function memberSetFigures(view, layout) {
 /**
  * @param {string[]} counts
  * @param {boolean} isNarrow
+ * @param {string} tag
  * @returns {ElementSpec[]}
  */
-function drawMemberSetLegend(counts, isNarrow) {
+function drawMemberSetLegend(counts, isNarrow, tag) {
+  const { members } = ringTexts(tag);
   const left = isNarrow ? -60 : -95;
   const top = isNarrow ? -32 : -60;
   const height = isNarrow ? 72 : 100;
-  const texts = isNarrow ? counts : [`old: ${counts[0]}`, `new: ${counts[1]}`];
+  const texts = isNarrow ? counts : [members.old({ count: counts[0] }), members.new({ count: counts[1] })];
   /** @type {ElementSpec[]} */
   const parts = [['rect', { class: 'legend-plate', x: left - 13, y: top, width: -2 * left + 26, height, rx: 12 }]];
-  if (!isNarrow) parts.push(drawText('legend-text', 'both must agree', 0, -34, FONT_SIZE.body, 260));
+  if (!isNarrow) parts.push(drawText('legend-text', members.both, 0, -34, FONT_SIZE.body, 260));
   texts.forEach((text, i) => {
     parts.push(['path', { class: `legend-line ${i ? 'after' : 'before'}`, d: `M${left} ${32 * i - 10}h50` }]);
     parts.push(drawText('legend-text left', text, left + 60, 32 * i - 3, FONT_SIZE.body, 220));
@@ -100,9 +109,11 @@ function drawMemberSetLegend(counts, isNarrow) {
  * @param {Set<string>} cuts
  * @param {string[][]} partitions
  * @param {Layout} layout
+ * @param {string} tag
  * @returns {Figure[]}
  */
-export function cutFigures(ids, cuts, partitions, layout) {
+export function cutFigures(ids, cuts, partitions, layout, tag) {
+  const { cutBothWays, cutOneWay } = ringTexts(tag);
   const partitionOf = new Map(partitions.flatMap((members, i) => members.map((id) => [id, i])));
   const center = ringCenter(layout.viewport);
   return listCuts(ids, cuts).flatMap(({ from, to, isBothWays }) => {
@@ -116,13 +127,13 @@ export function cutFigures(ids, cuts, partitions, layout) {
     return {
       key: `cut ${from} ${to}`,
       classes: `cut${isBetween ? ' between' : ''}`,
-      label: `cut ${isBothWays ? 'between' : 'from'} ${from} ${isBothWays ? 'and' : 'to'} ${to}`,
+      label: isBothWays ? cutBothWays({ from, to }) : cutOneWay({ from, to }),
       x: 0,
       y: 0,
       draw: () => [
         /** @type {ElementSpec} */ (['path', { class: 'cut-line', d: path }]),
         ...drawCut(isBothWays, !isBetween).map(
-          ([tag, attributes]) => /** @type {ElementSpec} */ ([tag, { ...attributes, transform }]),
+          ([element, attributes]) => /** @type {ElementSpec} */ ([element, { ...attributes, transform }]),
         ),
       ],
       content: `${path} ${isBothWays} ${isBetween}`,
@@ -136,13 +147,14 @@ export function cutFigures(ids, cuts, partitions, layout) {
  * @param {Set<string>} cuts
  * @param {Layout} layout
  * @param {string | undefined} selected
+ * @param {string} tag
  * @returns {Figure[]}
  */
-export function linkFigures(view, ids, cuts, layout, selected) {
+export function linkFigures(view, ids, cuts, layout, selected, tag) {
   const differences = new Map(
     view.links
       .filter((link) => !link.cut)
-      .map((link) => [`${link.from} ${link.to}`, linkDifferences(link, view.network)]),
+      .map((link) => [`${link.from} ${link.to}`, linkDifferences(link, view.network, tag)]),
   );
   const center = ringCenter(layout.viewport);
   const pairs = ids.flatMap((from, i) => ids.slice(i + 1).map((to) => ({ from, to })));
@@ -155,13 +167,13 @@ export function linkFigures(view, ids, cuts, layout, selected) {
     const there = differences.get(`${from} ${to}`) ?? '';
     const back = differences.get(`${to} ${from}`) ?? '';
     const directions = [there && `${from}→${to} ${there}`, back && `${to}→${from} ${back}`];
-    const text = there === back ? there : directions.filter(Boolean).join(', ');
+    const text = there === back ? there : joinItems(directions.filter(Boolean), tag);
     const isUnusual = text && !cuts.has(`${from}->${to}`);
     return {
       key: thingKey(thing),
       thing,
       classes: `link${isUnusual ? ' unusual' : ''}${selected === thingKey(thing) ? ' selected' : ''}`,
-      label: linkLabel(from, to, view),
+      label: linkLabel(from, to, view, tag),
       x: 0,
       y: 0,
       draw: () => {

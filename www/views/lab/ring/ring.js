@@ -6,6 +6,7 @@ import { thingKey } from '../../../core/model/labels.js';
 import { detectLongPress } from '../../../core/widgets/long-press.js';
 import { watchSize } from '../../../core/widgets/resize.js';
 import { SvgRenderer, createSvg, updateAttribute } from '../../../core/widgets/svg.js';
+import { ringTexts } from '../texts/ring.js';
 import { MAX_LARGE_TEXT_NODES, MIN_WIDE, VIEWPORTS } from './geometry.js';
 import { buildScene, computePoses } from './scene.js';
 
@@ -26,6 +27,7 @@ const LAYERS = /** @type {const} */ (['partitions', 'memberSets', 'links', 'cuts
 
 export class Ring {
   #handlers;
+  #tag;
   #svg;
   #renderer;
   #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
@@ -55,11 +57,13 @@ export class Ring {
   /**
    * @param {HTMLElement} host
    * @param {RingHandlers} handlers
+   * @param {string} tag of a language
    * @param {AbortSignal} signal
    */
-  constructor(host, handlers, signal) {
+  constructor(host, handlers, tag, signal) {
     this.#handlers = handlers;
-    this.#svg = createSvg('svg', { class: 'ring stage-marks', role: 'group', 'aria-label': 'Cluster' });
+    this.#tag = tag;
+    this.#svg = createSvg('svg', { class: 'ring stage-marks', role: 'group', 'aria-label': ringTexts(tag).label });
     this.#renderer = createRenderer(this.#svg);
     host.append(this.#svg);
     this.#listen(host);
@@ -120,6 +124,7 @@ export class Ring {
         viewport: this.#viewport,
         vocabulary: this.#vocabulary,
         selected: this.#selected,
+        tag: this.#tag,
       });
       this.#scene = scene;
       this.#isRendering = true;

@@ -7,11 +7,15 @@ import { epochClass } from '../../../core/model/epoch-colors.js';
 import { truncate } from '../../../core/model/format.js';
 import { clientLabel, messageLabel, nodeLabel, thingKey } from '../../../core/model/labels.js';
 import { jointTallies } from '../../../core/model/membership.js';
-import { clientName, copyNumber, rewordValue, shortName } from '../../../core/model/names.js';
+import { copyNumber, localName, rewordValue, shortName } from '../../../core/model/names.js';
 import { cutDirections, findPartitions } from '../../../core/model/partitions.js';
+import { epochName, labelText, roleName } from '../../../core/model/protocol-words.js';
+import { joinItems } from '../../../core/model/punctuation.js';
 import { contradictionOf, displayName, findLastKey } from '../../../core/model/selectors.js';
+import { messageKindName } from '../../../core/model/vocabulary.js';
 import { frameMessage, frameOf } from '../../stage/frame.js';
 import { headClass } from '../../stage/shapes.js';
+import { ringTexts } from '../texts/ring.js';
 import { crownHeight, drawClient, drawMessage, drawNode, messageMark } from './figures.js';
 import {
   RIM_WIDTH,
@@ -82,7 +86,7 @@ import { cutFigures, linkFigures, memberSetFigures, partitionFigure } from './li
 /** @typedef {{ key: string, x: number, y: number, opacity: number }} MessagePose */
 /** @typedef {{ messages: MessagePose[], timers: { key: string, left: number }[] }} Poses `left` goes from 1 to 0 */
 
-/** @typedef {{ viewport: Viewport, vocabulary?: Vocabulary, selected?: Thing }} SceneOptions */
+/** @typedef {{ viewport: Viewport, vocabulary?: Vocabulary, selected?: Thing, tag: string }} SceneOptions */
 
 /** How long a lost message fades, in virtual microseconds. */
 export const FADE_TIME = 40_000;
@@ -103,6 +107,7 @@ const LANE_OFFSET = 14;
  * @returns {RingScene}
  */
 export function buildScene(view, options) {
+  const { tag } = options;
   const nodeIds = view.nodes.map(({ id }) => id);
   const kinds = view.nodes.map(({ id, name }) => ({ id, kind: name.replace(/\s*\d+$/, '') }));
   const clientIds = view.clients.map(({ id }) => id);
@@ -111,19 +116,19 @@ export function buildScene(view, options) {
   const partitions = findPartitions(nodeIds, cuts);
   const selected = options.selected && thingKey(options.selected);
   const messages = visibleMessages(view);
-  const marks = markMessages(messages, layout);
+  const marks = markMessages(messages, layout, tag);
   const labels = new Map(view.nodes.map((card) => [card.id, labelBox(card, layout)]));
   const heads = headFrame(view).nodes;
-  const context = { view, layout, selected, vocabulary: options.vocabulary, lastKey: findLastKey(view) };
+  const context = { view, layout, selected, vocabulary: options.vocabulary, lastKey: findLastKey(view), tag };
   return {
     viewport: options.viewport,
-    partitions: partitions.map((ids, i) => partitionFigure(ids, i, layout)),
-    memberSets: memberSetFigures(view, layout),
-    links: linkFigures(view, nodeIds, cuts, layout, selected),
-    cuts: cutFigures(nodeIds, cuts, partitions, layout),
+    partitions: partitions.map((ids, i) => partitionFigure(ids, i, layout, tag)),
+    memberSets: memberSetFigures(view, layout, tag),
+    links: linkFigures(view, nodeIds, cuts, layout, selected, tag),
+    cuts: cutFigures(nodeIds, cuts, partitions, layout, tag),
     nodes: view.nodes.map((card, i) => nodeFigure(card, heads[i], context)),
     clients: view.clients.map((client) => clientFigure(client, context)),
-    messages: messages.map((message, i) => messageFigure(message, marks[i], view, options.vocabulary, selected)),
+    messages: messages.map((message, i) => messageFigure(message, marks[i], context)),
     timers: view.nodes.flatMap((card) => timerArc(card, options.vocabulary)),
     paths: messagePaths(messages, marks, layout, labels),
     labels: [...labels.values()],
@@ -160,11 +165,12 @@ function visibleMessages({ messages, now }) {
  *
  * @param {MessageCard[]} messages those in flight must be in order of arrival
  * @param {Layout} layout
+ * @param {string} tag
  * @returns {Mark[]}
  */
-function markMessages(messages, layout) {
+function markMessages(messages, layout, tag) {
   const isCrowded = messages.length > MAX_LARGE_MESSAGES || layout.radius < MIN_RADIUS_FOR_LARGE_MESSAGES;
-  if (isCrowded) return messages.map((message) => markOf(message, 'small'));
+  if (isCrowded) return messages.map((message) => markOf(message, 'small', tag));
 
   // A message to several nodes needs its text only once. The copy that arrives last shows it for the longest time.
   /** @type {Map<string, MessageCard>} */
@@ -177,7 +183,7 @@ function markMessages(messages, layout) {
     if (deservesText && lost === undefined) lastCopies.set(`${from} ${sent} ${label}`, message);
   }
   const labeled = new Set(lastCopies.size <= MAX_LABELS ? lastCopies.values() : []);
-  return messages.map((message) => markOf(message, labeled.has(message) ? 'words' : 'plain'));
+  return messages.map((message) => markOf(message, labeled.has(message) ? 'words' : 'plain', tag));
 }
 
 /** Most messages of a view were in the one before, or look like another one. @type {Map<string, Mark>} */
@@ -188,17 +194,18 @@ const knownMarks = new Map();
 /**
  * @param {MessageCard} message
  * @param {Parameters<typeof messageMark>[1]} size
+ * @param {string} tag
  */
-function markOf(message, size) {
+function markOf(message, size, tag) {
   const { kind, shape, reply, sign, label, lost } = message;
-  const content = `${size} ${kind} ${shape} ${reply} ${sign} ${lost === undefined} ${label}`;
+  const content = `${tag} ${size} ${kind} ${shape} ${reply} ${sign} ${lost === undefined} ${label}`;
   let mark = knownMarks.get(content);
   if (!mark) {
     if (knownMarks.size > 1000) knownMarks.clear();
     // Replies and entries are recognized by their shape. Any other message without a label shows its type.
     const needsType = !label && !reply && shape !== 'square';
     const face = frameMessage(needsType ? { ...message, label: kind } : message);
-    mark = { ...messageMark(face, size), content };
+    mark = { ...messageMark(face, size, tag), content };
     knownMarks.set(content, mark);
   }
   return mark;
@@ -257,7 +264,7 @@ function nearestStop(progress) {
 }
 
 /**
- * What the figures of all nodes and clients share.
+ * What the figures of all nodes, clients and messages share.
  *
  * @typedef {object} NodeContext
  * @property {View} view
@@ -265,6 +272,7 @@ function nearestStop(progress) {
  * @property {Vocabulary | undefined} vocabulary
  * @property {string | undefined} selected the key of the selected thing
  * @property {string | undefined} lastKey the key of the store whose value the discs show
+ * @property {string} tag of the language
  */
 
 /**
@@ -286,11 +294,12 @@ function valueText({ node }, { lastKey, layout }) {
  * The role of a node, after its name if it has one besides its ID.
  *
  * @param {NodeCard} card
+ * @param {string} tag
  */
-function roleText({ id, name, node: { role } }) {
-  if (name === id) return role;
+function roleText({ id, name, node: { role } }, tag) {
+  if (name === id) return roleName(role, tag);
   // A name such as "acceptor 2" contains the role.
-  return name.startsWith(role) ? name : `${name} ${role}`;
+  return name.startsWith(role) ? localName(name, tag) : `${localName(name, tag)} ${roleName(role, tag)}`;
 }
 
 /**
@@ -311,7 +320,7 @@ function talliesOf(card) {
  * @returns {Figure}
  */
 function nodeFigure(card, { isDeposed }, context) {
-  const { view, layout, vocabulary, selected, lastKey } = context;
+  const { view, layout, vocabulary, selected, lastKey, tag } = context;
   const { id, name, node } = card;
   const disc = layout.nodes.get(id) ?? { x: 0, y: 0, r: layout.radius };
   const thing = /** @type {Thing} */ ({ kind: 'node', id });
@@ -319,11 +328,11 @@ function nodeFigure(card, { isDeposed }, context) {
   /** @type {import('./figures.js').NodeFace} */
   const face = {
     shortName: shortName(name),
-    name: name === id ? '' : name,
-    role: roleText(card),
+    name: name === id ? '' : localName(name, tag),
+    role: roleText(card, tag),
     mark: node.mark,
     epoch: node.epoch?.text ?? '',
-    epochWord: vocabulary?.epoch ?? '',
+    epochWord: epochName(vocabulary?.epoch ?? '', tag),
     value: valueText(card, context),
     hasValue: lastKey !== undefined,
     votedFor: node.vote && node.vote !== id ? shortName(displayName(view, node.vote)) : '',
@@ -337,6 +346,7 @@ function nodeFigure(card, { isDeposed }, context) {
     tallies: talliesOf(card),
     writes: card.up ? card.unflushed : 0,
   };
+  const server = nodeLabel(card, vocabulary, tag);
   const classes = [
     'thing node',
     headClass(face),
@@ -349,10 +359,10 @@ function nodeFigure(card, { isDeposed }, context) {
     key: thingKey(thing),
     thing,
     classes: classes.filter(Boolean).join(' '),
-    label: `${nodeLabel(card, vocabulary)}${contradiction && `; contradiction: ${rewordValue(contradiction)}`}`,
+    label: contradiction ? ringTexts(tag).contradiction({ server, fact: rewordValue(contradiction) }) : server,
     x: disc.x,
     y: disc.y,
-    draw: () => drawNode(face, disc, layout.isDense),
+    draw: () => drawNode(face, disc, layout.isDense, tag),
     content: JSON.stringify([face, disc.r, disc.textWidth, layout.isDense]),
   };
 }
@@ -374,51 +384,56 @@ function timerArc(card, vocabulary) {
  * @param {NodeContext} context
  * @returns {Figure}
  */
-function clientFigure(client, { view, layout, selected }) {
+function clientFigure(client, { view, layout, selected, tag }) {
   const { running, last } = client;
   const box = layout.clients.get(client.id) ?? { x: 0, y: 0, width: 100, height: 40 };
   const thing = /** @type {Thing} */ ({ kind: 'client', id: client.id });
   const face = {
-    name: clientName(client.id),
+    name: localName(client.id, tag),
+    number: client.id.slice(1),
     target: running?.to ? `→ ${shortName(displayName(view, running.to))}` : '',
     request: contentText(running ?? last ?? { text: '' }),
     isWaiting: running !== undefined,
-    answer: answerText(client),
+    answer: answerText(client, tag),
   };
   return {
     key: thingKey(thing),
     thing,
     classes: `thing client${running ? ' waiting' : ''}${selected === thingKey(thing) ? ' selected' : ''}`,
-    label: clientLabel(client),
+    label: clientLabel(client, tag),
     x: box.x,
     y: box.y,
-    draw: () => drawClient(face, box, layout.hasShortClients),
+    draw: () => drawClient(face, box, layout.hasShortClients, tag),
     content: JSON.stringify([face, box, layout.hasShortClients]),
   };
 }
 
-/** @param {ClientCard} client */
-function answerText({ running, last, queued }) {
+/**
+ * @param {ClientCard} client
+ * @param {string} tag
+ */
+function answerText({ running, last, queued }, tag) {
+  const texts = ringTexts(tag).client;
   if (running) {
-    let state = 'no answer yet';
-    if (running.busy) state = 'server is busy';
-    else if (running.attempts > 1) state = `attempt ${running.attempts}`;
-    return queued > 0 ? `${state}, +${queued}` : state;
+    /** @type {string} */
+    let state = texts.noAnswer;
+    if (running.busy) state = texts.busy;
+    else if (running.attempts > 1) state = texts.attempt({ number: running.attempts });
+    return queued > 0 ? joinItems([state, `+${queued}`], tag) : state;
   }
   if (!last) return '';
+  const answer = labelText(last.answer, tag, last.outcome);
   // The line above already shows the key of an answer such as `key not found: a`.
-  return last.ok ? `✓ ${last.answer}` : `✗ ${last.answer.split(':')[0]}`;
+  return last.ok ? `✓ ${answer}` : `✗ ${answer.split(/[:：]/)[0]}`;
 }
 
 /**
  * @param {MessageCard} message
  * @param {Mark} mark
- * @param {View} view
- * @param {Vocabulary | undefined} vocabulary
- * @param {string | undefined} selected
+ * @param {NodeContext} context
  * @returns {Figure}
  */
-function messageFigure(message, mark, view, vocabulary, selected) {
+function messageFigure(message, mark, { view, vocabulary, selected, tag }) {
   const thing = /** @type {Thing} */ ({ kind: 'message', id: message.id });
   const isLost = message.lost !== undefined;
   // An entry keeps the color that it has in the logs. A batch has only one box here, which stands for its last entry.
@@ -434,13 +449,13 @@ function messageFigure(message, mark, view, vocabulary, selected) {
     key: thingKey(thing),
     thing,
     classes: classes.filter(Boolean).join(' '),
-    label: messageLabel(message, vocabulary),
+    label: messageLabel(message, vocabulary, tag),
     x: 0,
     y: 0,
     draw: () =>
       drawMessage(
         mark,
-        `${message.kind} ${commandLabel(message.content) ?? rewordValue(message.label)}`.trim(),
+        `${messageKindName(message.kind, tag)} ${commandLabel(message.content) ?? rewordValue(labelText(message.label, tag, message.content))}`.trim(),
         isLost,
       ),
     content: mark.content,
