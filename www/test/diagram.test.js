@@ -9,13 +9,11 @@ import { describeStep } from '../views/diagram/describe.js';
 import { diagramFile } from '../views/diagram/diagram-file.js';
 import { drawDiagram } from '../views/diagram/picture.js';
 import { MAX_STEPS, StepWindow } from '../views/diagram/step-window.js';
-import { diagramTexts } from '../views/diagram/texts.js';
 import { ENGLISH } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
 const SIZE = { width: 900, height: 480 };
-const same = (text) => text;
 
 const createSession = (settings = {}) => new Session(wasm, settings);
 
@@ -40,7 +38,7 @@ function readAll(session) {
 }
 
 const optionsOf = ({ vocabulary }, { clients }) => ({
-  ...{ ...SIZE, words: diagramTexts('en'), translate: same, vocabulary, showsHeartbeats: false },
+  ...{ ...SIZE, tag: 'en', vocabulary, showsHeartbeats: false },
   clients: [...clients],
 });
 

@@ -36,6 +36,9 @@ const CONDITIONS = {
 const hasOwnRole = ({ leaderRole = 'leader' }) => leaderRole !== 'leader';
 
 /** @param {Values} values */
+const byRole = (values) => (hasOwnRole(values) ? 'ownRole' : 'leader');
+
+/** @param {Values} values */
 const mismatch = ({ why }) => (why === 'entry-differs' ? 'differs' : 'missing');
 
 /**
@@ -61,7 +64,8 @@ const VARIANTS = {
   'needs-all-votes': ({ hasRequest }) => (hasRequest ? 'waiting' : 'idle'),
   'coordinator-absent': ({ blocked }) => (blocked ? 'blocking' : 'idle'),
   'no-majority': ({ cause }) => (cause === 'count' || cause === 'role' ? cause : 'network'),
-  'nobody-leads': (values) => (hasOwnRole(values) ? 'ownRole' : 'leader'),
+  'nobody-leads': byRole,
+  'turned-away': byRole,
 
   split({ sides }) {
     if (sides === 2) return 'two';
@@ -207,18 +211,33 @@ function wordOwnParts(kind, values, tag) {
 }
 
 /**
+ * @param {string} kind
+ * @param {string} variant for a kind that has several messages
+ * @param {string} tag
+ * @returns {Table[string] | undefined} undefined for an untranslated one, too: the event may have a translation
+ */
+function findMessage(kind, variant, tag) {
+  const findIn = (/** @type {string} */ language) => {
+    const found = byKey(narrationTexts(language))[kind];
+    return typeof found === 'object' ? found[variant] : found;
+  };
+  const message = findIn(tag);
+  return tag !== 'en' && message === findIn('en') ? undefined : message;
+}
+
+/**
  * @param {Source} caption
  * @param {string} tag of a language
- * @returns {string | undefined} undefined if there is no caption for its kind. Commands keep their backticks.
+ * @returns {string | undefined} undefined if that language has no caption for it. Commands keep their backticks.
  */
 export function narrate(caption, tag) {
   const { kind, nameOf = (id) => id } = caption;
   const facts = { ...caption.values, who: caption.who ?? '' };
   const texts = narrationTexts(tag);
-  const found = byKey(texts)[kind];
-  if (found === undefined || CONDITIONS[kind]?.(facts) === false) return undefined;
+  if (CONDITIONS[kind]?.(facts) === false) return undefined;
+  const message = findMessage(kind, `${VARIANTS[kind]?.(facts, nameOf)}`, tag);
+  if (message === undefined) return undefined;
 
-  const message = typeof found === 'object' ? found[`${VARIANTS[kind]?.(facts, nameOf)}`] : found;
   const named = localValues(caption, tag);
   const values = { ...named, ...deriveFlags(facts), ...wordParts(named, tag), ...wordOwnParts(kind, named, tag) };
   const sentence = format(message, values);

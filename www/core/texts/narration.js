@@ -1,5 +1,6 @@
 // The captions with which the stage tells a run that has none of its own. src/story/ chooses the kind, and narrate.js
-// its variant. An event whose kind is not here keeps the sentence of the simulation.
+// its variant. An event whose kind is not here keeps the sentence of the simulation, and so does one whose
+// caption a translation leaves empty.
 
 import { defineMessages } from '#messages';
 
@@ -239,7 +240,10 @@ export const narrationTexts = defineMessages('narration', {
     inactive: '{node} isn’t active, so it turns {who} away.',
     unknown: '{node} doesn’t know of a leader, so it turns {who} away.',
   },
-  'turned-away': '{node} knows of no {role}, so it turns {who} away.',
+  'turned-away': {
+    leader: '{node} knows of no {hasActiveLeader, select, true {active } other {}}leader, so it turns {who} away.',
+    ownRole: '{node} knows of no {role}, so it turns {who} away.',
+  },
   'request-throttled': '{node} is overloaded, so it turns {who} away.',
   'read-round-started': 'Before it answers the read, {who} checks that it still leads.',
   uncommitted: {

@@ -2,6 +2,7 @@
 
 import { deriveFacts } from './event-facts.js';
 import { eventTexts } from './events.js';
+import { tidySpaces } from './names.js';
 import { narrate } from './narrate.js';
 import { plainText } from './plain-text.js';
 import { hasReaction, localValues } from './by-kind.js';
@@ -55,5 +56,5 @@ export function translateEvent(source, tag) {
   // A caption would leave the reaction out.
   const caption = hasReaction(source) ? undefined : narrate(source, tag);
   const text = caption ?? wordEventKind(source, tag) ?? word('refusal', source, tag);
-  return text && plainText(text, stageTexts(tag).quotes);
+  return text && tidySpaces(plainText(text, stageTexts(tag).quotes));
 }

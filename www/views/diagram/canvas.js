@@ -1,7 +1,7 @@
 // What all parts of one diagram share: where lanes and positions are, which room the labels have taken, and the marks
 // so far. Lengths are in pixels of a diagram whose text is 12 high.
 
-import { clientName } from '../../core/model/names.js';
+import { localName } from '../../core/model/names.js';
 import { round, textAt, textWidth } from '../stage/text.js';
 
 /** @typedef {import('./step-graph.js').StepGraph} StepGraph */
@@ -20,8 +20,7 @@ import { round, textAt, textWidth } from '../stage/text.js';
  * @property {number} width
  * @property {number} height
  * @property {string[]} clients those with a lane
- * @property {import('./texts.js').Words} words
- * @property {(text: string) => string} translate the words of the protocol
+ * @property {string} tag of the reader's language
  * @property {{ epoch: string, main_timer?: string }} vocabulary
  * @property {boolean} showsHeartbeats
  * @property {import('../stage/frame.js').FrameNode[]} [heads] at the playhead, where they know more than a lane
@@ -78,7 +77,7 @@ export class Canvas {
     this.#ys = new Map(ids.map((id, i) => [id, Math.round(top + (i + 0.55) * this.laneHeight)]));
 
     this.headRadius = Math.min(MAX_HEAD_RADIUS, this.laneHeight * 0.31);
-    const names = [...graph.lanes.values()].map(([{ card }]) => options.translate(card.name));
+    const names = [...graph.lanes.values()].map(([{ card }]) => localName(card.name, options.tag));
     this.hasNamesBeside =
       this.headRadius < MIN_RADIUS_FOR_NAME || names.some((name) => name.length > MAX_LETTERS_ON_HEAD);
     const nameWidth = this.hasNamesBeside ? Math.max(...names.map((name) => textWidth(name, TEXT))) + 8 : 0;
@@ -107,7 +106,7 @@ export class Canvas {
 
   /** @param {string} id */
   clientName(id) {
-    return this.options.translate(clientName(id));
+    return localName(id, this.options.tag);
   }
 
   /**

@@ -2,8 +2,12 @@
 
 import { eventSentence } from '../../core/model/captions.js';
 import { commandLabel } from '../../core/model/commands.js';
-import { reword } from '../../core/model/names.js';
+import { localName, reword } from '../../core/model/names.js';
+import { labelText } from '../../core/model/protocol-words.js';
+import { joinSentences } from '../../core/model/punctuation.js';
 import { displayName } from '../../core/model/selectors.js';
+import { messageKindName } from '../../core/model/vocabulary.js';
+import { tidySpaces } from '../../core/texts/names.js';
 import { mainEventOf, wordEvent } from './event-words.js';
 import { diagramTexts } from './texts.js';
 
@@ -32,9 +36,23 @@ export const formatTime = (micros) =>
  */
 function tellMainEvent(session, weightiest, events, language) {
   if (!('isReal' in session)) return wordEvent(session, mainEventOf(session, weightiest, events), language);
-  // No simulation can replay real processes. Their events already have the words of their scenes.
+  // No simulation can replay real processes. Their events already have the English of their scenes.
   const nameOf = (/** @type {string} */ id) => displayName(session.view, id);
-  return language.translate(reword(eventSentence(weightiest, nameOf))).replaceAll('`', '');
+  const sentence = reword(eventSentence(weightiest, nameOf)).replaceAll('`', '');
+  return sentence.endsWith('.') ? sentence : `${sentence}.`;
+}
+
+/**
+ * @param {import('./step-graph.js').Arrow['message']} message
+ * @param {(id: string) => string} nameOf
+ * @param {string} tag of a language
+ */
+function tellArrival({ from, to, kind, shape, label, content }, nameOf, tag) {
+  const words = diagramTexts(tag).step;
+  const ends = { who: nameOf(to), from: nameOf(from) };
+  const concernsClient = shape === 'tag' && label;
+  if (!concernsClient) return words.receives({ ...ends, kind: messageKindName(kind, tag) });
+  return words.receivesRequest({ ...ends, label: commandLabel(content) ?? labelText(label, tag, content) });
 }
 
 /**
@@ -45,18 +63,19 @@ function tellMainEvent(session, weightiest, events, language) {
  * @param {Language} language
  */
 export function describeStep({ number, at, who, events, arrow }, session, language) {
-  const words = diagramTexts(language.tag);
-  const nameOf = (/** @type {string} */ id) => displayName(session.view, id);
+  const { tag } = language;
+  const words = diagramTexts(tag).step;
   const [main] = [...events].sort((a, b) => WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight));
+  const nameOf = (/** @type {string} */ id) => localName(displayName(session.view, id), tag);
   /** @type {string[]} */
-  const parts = [];
-  if (arrow && !arrow.loss) {
-    const { from, to, kind, shape, label, content } = arrow.message;
-    // What a client gets is in its own event.
-    const what = shape === 'tag' && label ? `“${commandLabel(content) ?? label}”` : kind;
-    if (!main || !to.startsWith('c')) parts.push(words.receives(nameOf(to), what, nameOf(from)));
+  const sentences = [];
+  // What a client gets is in its own event.
+  const hasOwnEvent = main && arrow?.message.to.startsWith('c');
+  if (arrow && !arrow.loss && !hasOwnEvent) sentences.push(tellArrival(arrow.message, nameOf, tag));
+  if (main && main.kind !== 'message-received') sentences.push(tellMainEvent(session, main, events, language));
+  if (sentences.length === 0) {
+    if (who[0]?.startsWith('n')) sentences.push(words.writes({ who: nameOf(who[0]) }));
+    else sentences.push(number === 0 ? words.first : words.other({ number }));
   }
-  if (main && main.kind !== 'message-received') parts.push(tellMainEvent(session, main, events, language));
-  if (parts.length === 0) parts.push(who[0]?.startsWith('n') ? words.writes(nameOf(who[0])) : words.step(number));
-  return `${formatTime(at)}: ${parts.map((part) => part.replace(/\.$/, '')).join('. ')}.`;
+  return tidySpaces(words.whole({ time: formatTime(at), sentences: joinSentences(sentences, tag) }));
 }

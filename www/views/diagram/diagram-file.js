@@ -2,7 +2,7 @@
 
 import { oneLine } from '../../core/model/control-characters.js';
 import { plainStyles } from '../stage/plain-styles.js';
-import { textAt, textWidth } from '../stage/text.js';
+import { splitAtBreaks, textAt, textWidth } from '../stage/text.js';
 import { drawMarks, element, escapeXml } from '../stage/to-svg.js';
 import { LAYERS } from './picture.js';
 
@@ -28,10 +28,10 @@ const splitWord = (word, width, size) =>
  */
 export function breakLines(text, width, size = TEXT) {
   const lines = [''];
-  for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`.trim();
+  for (const word of splitAtBreaks(text)) {
+    const longer = `${lines.at(-1)}${word}`.trim();
     if (textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
-    else lines.push(...splitWord(word, width, size));
+    else lines.push(...splitWord(word.trimStart(), width, size));
   }
   return lines.filter(Boolean);
 }

@@ -3,6 +3,7 @@
 // The Lab and the stage each tell it where the playhead is, and move there when the reader chooses another moment.
 
 import { html, render } from 'lit-html';
+import { withMarkup } from '../../core/texts/with-markup.js';
 import { diagramTexts } from './texts.js';
 import { icon } from '../../core/widgets/icons.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
@@ -128,11 +129,10 @@ export class Diagram {
       width,
       height,
       causes,
-      words: this.#words,
       showsHeartbeats: this.#showsHeartbeats,
       heads: playhead.heads,
       clients: [...this.#clients].sort(),
-      translate: language.translate,
+      tag: language.tag,
       vocabulary: app.session.vocabulary,
     });
     // The span of the camera depends on the gutter, which is known only now.
@@ -183,14 +183,15 @@ export class Diagram {
       this.#showsHeartbeats = !this.#showsHeartbeats;
       this.update();
     };
+    const sentence = this.#sentence ? withMarkup(words.selected, { step: html`<b>${this.#sentence}</b>` }) : words.hint;
     render(
       html`<div class="diagram">
-        <p class="diagram-sentence">${this.#sentence ? html`<b>${this.#sentence}</b> ${words.lit}` : words.hint}</p>
+        <p class="diagram-sentence">${sentence}</p>
         <div
           class="diagram-figure"
           role="slider"
           tabindex="0"
-          aria-label="${words.title}. ${words.keys}"
+          aria-label=${words.figure}
           aria-valuemin="0"
           aria-valuenow="0"
           @keydown=${(/** @type {KeyboardEvent} */ event) => this.#handleKey(event)}
@@ -348,7 +349,7 @@ export class Diagram {
       import('./diagram-file.js'),
       import('./styles/diagram-file.css?text'),
     ]);
-    const caption = this.#sentence && `${this.#sentence} ${this.#words.lit}`;
+    const caption = this.#sentence && this.#words.selected({ step: this.#sentence });
     const options = { title: this.#words.title, caption, css };
     saveFile('space-time.svg', diagramFile(this.#picture?.marks ?? [], this.#size, options));
   }

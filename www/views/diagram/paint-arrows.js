@@ -1,10 +1,12 @@
 // The messages of the diagram: an arrow from lane to lane, with the mark that the message has on the stage as a label.
 
+import { messageKindName } from '../../core/model/vocabulary.js';
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { truncate } from '../../core/model/format.js';
 import { frameMessage } from '../stage/frame.js';
 import { drawMessage } from '../stage/message-shapes.js';
 import { round } from '../stage/text.js';
+import { entryText, messageText } from '../stage/words.js';
 import { PEN, UNIT } from './canvas.js';
 import { lastUpTo } from './step-graph.js';
 import { halfThickness } from './paint-lanes.js';
@@ -162,16 +164,17 @@ function paintArrow(canvas, arrow, { x1, y1, x2, y2 }) {
  * The mark that a message has on the stage, but never more than one line high.
  *
  * @param {Arrow['message']} card
- * @param {(text: string) => string} translate
+ * @param {string} tag of a language
  */
-function drawLabel(card, translate) {
+function drawLabel(card, tag) {
   const message = frameMessage(card);
   // Entries and snapshots have two lines, which no gap between lanes has room for. They get the pill of a question.
   const kind = message.kind === 'entry' || message.kind === 'snapshot' ? 'ask' : message.kind;
   // A pill without a text of its own names the type of its message.
-  const fallback = kind === 'ask' || kind === 'other' ? card.kind : '';
+  const fallback = kind === 'ask' || kind === 'other' ? messageKindName(card.kind, tag) : '';
   const text = message.text || fallback;
-  const labels = (message.labels ?? [text]).map((each) => truncate(translate(each), MAX_LABEL_LETTERS));
+  const translate = message.kind === 'entry' ? entryText : messageText;
+  const labels = (message.labels ?? [text]).map((each) => truncate(translate(each, { tag }), MAX_LABEL_LETTERS));
   return drawMessage({ kind, text, labels }, PEN);
 }
 
@@ -185,7 +188,7 @@ function drawLabel(card, translate) {
  */
 function paintLabel(canvas, { message }, { step, x1, y1, x2, y2 }) {
   const { laneHeight } = canvas;
-  const shapes = drawLabel(message, canvas.options.translate);
+  const shapes = drawLabel(message, canvas.options.tag);
   const hasText = shapes.some(([tag]) => tag === 'text');
   const scale = hasText ? UNIT : SIGN_UNIT;
   const [, outline] = shapes[0];

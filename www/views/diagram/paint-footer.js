@@ -6,6 +6,7 @@ import { frameEntry } from '../stage/frame.js';
 import { round, textAt, textWidth } from '../stage/text.js';
 import { FOOTER, TEXT } from './canvas.js';
 import { formatTime } from './describe.js';
+import { diagramTexts } from './texts.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./step-graph.js').Step} Step */
@@ -28,7 +29,8 @@ const MIN_TIME_SPACING = 60;
  */
 export function paintFooter(canvas, steps) {
   const { graph, camera, floor, gutter } = canvas;
-  const { width, words } = canvas.options;
+  const { width, tag } = canvas.options;
+  const words = diagramTexts(tag);
   // These two hide whatever reaches into the gutter or into the footer.
   canvas.add({ layer: 'cover', key: 'gutter' }, [['rect', { class: 'sky', width: gutter, height: floor }]]);
   canvas.add({ layer: 'cover', key: 'footer', y: floor }, [['rect', { class: 'footer-back', width, height: FOOTER }]]);
@@ -115,7 +117,7 @@ function paintTime(canvas, key, text, x) {
  * @returns {Set<number>} the times that have a bracket
  */
 function paintBrackets(canvas, steps) {
-  const { words, width } = canvas.options;
+  const { width, tag } = canvas.options;
   /** The positions of the first and the last step at each time. @type {Map<number, { first: number, last: number }>} */
   const spans = new Map();
   for (const { at, x } of steps) spans.set(at, { first: spans.get(at)?.first ?? x, last: x });
@@ -130,7 +132,7 @@ function paintBrackets(canvas, steps) {
     const d = `M0 -3v3h${round(right - left)}v-3`;
     canvas.add({ layer: 'footer', key, x: left, y }, [['path', { class: 'bracket', d }]]);
     bracketedTimes.add(time);
-    const text = right - left > WIDE_BRACKET ? words.allAt(formatTime(time)) : formatTime(time);
+    const text = right - left > WIDE_BRACKET ? diagramTexts(tag).allAt({ time: formatTime(time) }) : formatTime(time);
     paintTime(canvas, `${key} text`, text, (left + right) / 2);
   }
   return bracketedTimes;

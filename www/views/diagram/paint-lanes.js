@@ -1,11 +1,15 @@
 // The lanes of the diagram: a line for each client, and for each node a bar that changes with its role and its epoch.
 
 import { epochClass } from '../../core/model/epoch-colors.js';
+import { localName } from '../../core/model/names.js';
+import { epochName, roleName } from '../../core/model/protocol-words.js';
+import { joinItems } from '../../core/model/punctuation.js';
 import { HEAD_RADIUS } from '../stage/layout.js';
 import { drawClient, drawHead, headClass } from '../stage/shapes.js';
 import { round, textAt, textWidth } from '../stage/text.js';
 import { BASELINE, PEN, TEXT } from './canvas.js';
 import { lastUpTo } from './step-graph.js';
+import { diagramTexts } from './texts.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./step-graph.js').Period} Period */
@@ -98,7 +102,7 @@ function paintHead(canvas, { id, name, up: isUp, paused: isPaused, node: { mark,
     drawHead(face, HEAD_RADIUS, PEN),
   );
   if (canvas.hasNamesBeside) {
-    const text = textAt('lane-name end', options.translate(name), round(-headRadius - 5), BASELINE, TEXT);
+    const text = textAt('lane-name end', localName(name, options.tag), round(-headRadius - 5), BASELINE, TEXT);
     canvas.add({ ...place, key: `name ${id}` }, [text]);
   } else {
     canvas.add({ ...place, key: `name ${id}`, classes }, [textAt('name', name, 0, 4.5, TEXT + 1)]);
@@ -123,7 +127,7 @@ function barClass({ up, paused, node }) {
  * @param {number} end the position at which it ends
  */
 function paintPeriod(canvas, { start, card }, end) {
-  const { translate, vocabulary } = canvas.options;
+  const { tag, vocabulary } = canvas.options;
   const { id, node } = card;
   const segments = visibleSegments(canvas, id, start.x, end);
   if (segments.length === 0) return;
@@ -140,7 +144,8 @@ function paintPeriod(canvas, { start, card }, end) {
     canvas.add({ layer: 'lanes', key: `${key} ${shade}`, classes, x, y }, [bar]);
   }
 
-  const epoch = node.epoch ? `${translate(vocabulary.epoch)} ${node.epoch.text}`.trim() : '';
+  const word = epochName(vocabulary.epoch, tag);
+  const epoch = node.epoch ? diagramTexts(tag).epoch({ word, number: node.epoch.text }).trim() : '';
   const widest = segments.reduce((a, b) => (a.width >= b.width ? a : b));
   const bar = { key, card, epoch, left: segments[0].x, widest };
   const textInside = paintTextInside(canvas, bar);
@@ -170,9 +175,10 @@ function paintPeriod(canvas, { start, card }, end) {
  */
 function paintTextInside(canvas, { key, card, epoch, widest }) {
   if (halfThickness(card) < THICK_BAR || card.paused) return '';
-  const role = canvas.options.translate(card.node.role);
+  const { tag } = canvas.options;
+  const role = roleName(card.node.role, tag);
   const widthOf = (/** @type {string} */ text) => textWidth(text, TEXT) + BAR_PADDING;
-  const roleAndEpoch = [role, epoch].filter(Boolean).join(', ');
+  const roleAndEpoch = joinItems([role, epoch].filter(Boolean), tag);
   const text = [roleAndEpoch, role].find((each) => widthOf(each) < widest.width);
   if (!text) return '';
   const y = canvas.y(card.id);
@@ -192,16 +198,16 @@ function paintTextInside(canvas, { key, card, epoch, widest }) {
  * @param {Bar} bar
  * @returns {string} empty if there is nothing to say, or if the bar is too short for it
  */
-function chooseTextAbove({ options, namedEpochs }, { card, epoch, widest }) {
-  if (!card.up) return options.words.crashed;
-  if (card.paused) return options.words.paused;
+function chooseTextAbove({ options: { tag }, namedEpochs }, { card, epoch, widest }) {
+  if (!card.up) return diagramTexts(tag).crashed;
+  if (card.paused) return diagramTexts(tag).paused;
   const { mark, role } = card.node;
   const parts = [];
   const isUnusualRole = mark === 'passive' || mark === 'absent';
   // A name such as "learner 1" tells the role already.
-  if (isUnusualRole && !card.name.startsWith(role)) parts.push(options.translate(role));
+  if (isUnusualRole && !card.name.startsWith(role)) parts.push(roleName(role, tag));
   if (!namedEpochs.has(epoch)) parts.push(epoch);
-  const text = parts.filter(Boolean).join(', ');
+  const text = joinItems(parts.filter(Boolean), tag);
   return textWidth(text, TEXT) < widest.width ? text : '';
 }
 

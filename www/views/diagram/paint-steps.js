@@ -1,7 +1,9 @@
 // What a step shows besides its arrows: events of the whole cluster, crashes, timeouts, and a dot on a lane.
 
+import { timerName } from '../../core/model/protocol-words.js';
 import { round, textWidth } from '../stage/text.js';
 import { TEXT, TOP } from './canvas.js';
+import { diagramTexts } from './texts.js';
 
 /** @typedef {import('./canvas.js').Canvas} Canvas */
 /** @typedef {import('./step-graph.js').Step} Step */
@@ -49,7 +51,7 @@ export function paintStep(canvas, step) {
  * @param {string} key
  */
 function paintClusterEvent(canvas, step, { kind, landmark }, key) {
-  const { words, width } = canvas.options;
+  const { width, tag } = canvas.options;
   const x = canvas.x(step.x);
   const height = canvas.floor - TOP;
   const isViolation = landmark === 'violation';
@@ -57,7 +59,9 @@ function paintClusterEvent(canvas, step, { kind, landmark }, key) {
   const classes = isViolation ? 'violated' : 'outside';
   canvas.add({ layer: 'lanes', key, classes, x, y: TOP }, [['path', { class: 'across', d }]]);
   if (x >= canvas.gutter) {
-    const text = words.events[kind] ?? words.setting;
+    /** @type {Record<string, string>} */
+    const labels = diagramTexts(tag).events;
+    const text = labels[kind] ?? labels.other;
     const left = Math.min(Math.max(x - 4, canvas.gutter), width - textWidth(text, TEXT));
     canvas.addNote({ key: `${key} note`, classes, x: left, y: TOP / 2 }, text);
   }
@@ -75,7 +79,7 @@ function paintClusterEvent(canvas, step, { kind, landmark }, key) {
 function paintTimeout(canvas, step, id, key) {
   // Only the main timer has a start.
   if (!step.timerStart) return;
-  const { words, translate, vocabulary } = canvas.options;
+  const { tag, vocabulary } = canvas.options;
   const x = canvas.x(step.x);
   const y = canvas.y(id);
   const length = round(x - canvas.x(step.timerStart.x));
@@ -83,7 +87,8 @@ function paintTimeout(canvas, step, id, key) {
   const d = `M0 -5H${-length}v${-height}Z`;
   canvas.add({ layer: 'lanes', key, classes: canvas.shade(id, step), x, y }, [['path', { class: 'wedge', d }]]);
   if (canvas.laneHeight < MIN_LANE_FOR_TIMEOUT) return;
-  const text = words.timeout(translate(vocabulary.main_timer ?? ''));
+  const timer = vocabulary.main_timer ?? '';
+  const text = diagramTexts(tag).timeout({ timer: timerName(timer, tag), isElection: timer === 'election' });
   canvas.addNote({ key: `${key} note`, x: x - textWidth(text, TEXT) - 6, y: y - 17 }, text);
 }
 
