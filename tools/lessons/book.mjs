@@ -87,13 +87,12 @@ const idOf = (name, english) => (/\w$/.test(name) ? name : english).toLowerCase(
  */
 function openEdition(tag) {
   const ofCourse = termTexts(tag);
-  const ofStage = glossaryTexts(tag);
-  const terms = { ...ofCourse.terms, ...ofStage.terms };
+  const terms = { ...ofCourse.terms, ...glossaryTexts(tag).terms };
   return {
     tag,
     folder: tag === 'en' ? 'learn' : `learn/${tag}`,
     texts: { ...bookTexts(tag), ...resultTexts(tag) },
-    glossary: { terms, exceptions: `${ofCourse.exceptions}, ${ofStage.exceptions}` },
+    glossary: { terms, exceptions: ofCourse.exceptions },
     termIds: Object.fromEntries(Object.entries(terms).map(([english, { name }]) => [english, idOf(name, english)])),
   };
 }

@@ -31,6 +31,17 @@ export async function lessonStatuses(tag, root) {
 }
 
 /**
+ * A test of a lesson's translated words must be skipped otherwise, or a change of the English would fail it.
+ *
+ * @param {string} tag
+ * @param {string} name of a lesson
+ */
+export async function isLessonCurrent(tag, name) {
+  const lessons = await lessonStatuses(tag);
+  return lessons.some((lesson) => lesson.name === name && lesson.status === 'current');
+}
+
+/**
  * Copies the English of a missing lesson. The copy has no checksum, so it counts as stale until it is marked.
  *
  * @param {LessonStatus} lesson

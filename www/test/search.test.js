@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { editions } from '../../tools/lessons/book.mjs';
 import { figuresOf, readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { plainQuestions } from '../../tools/lessons/lesson-questions.mjs';
+import { isLessonCurrent } from '../../tools/lessons/lesson-translations.mjs';
 import { SUBJECTS } from '../../tools/search/section-subjects.mjs';
 import { LANGUAGES } from '../../tools/shared/languages.mjs';
 import { createSearch } from '../site/search/engine.js';
@@ -109,14 +110,15 @@ test('only the first 40 words of a query count', () => {
   assert.deepEqual(searches.en(`${start} snapshot`), searches.en(start));
 });
 
-test('a question finds the answering sentence despite synonyms, inflections, typos and unknown words', () => {
+test('a question finds the answering sentence despite synonyms, inflections, typos and unknown words', async () => {
   const quoteFor = (tag, question) =>
     searches[tag](question)[0]
       .passage.map(({ text }) => text)
       .join('');
   assert.match(quoteFor('en', 'Is my zzzzqq log replayed after rebooting?'), /log is applied again after a restart/);
   assert.match(quoteFor('en', 'can folowers serve queries'), /^Followers can serve reads/);
-  assert.match(quoteFor('de', 'Können Follower Leseanfragen beantworten?'), /^Auch Follower können/);
+  if (await isLessonCurrent('de', 'partition'))
+    assert.match(quoteFor('de', 'Können Follower Leseanfragen beantworten?'), /^Auch Follower können/);
 });
 
 test('"not" in a question does not favor the titles that contain it', () => {
@@ -148,9 +150,10 @@ test('the tools find their docs', () => {
   });
 });
 
-test('German pages find the German course and stories, also by English terms, and the English docs', () => {
+test('German pages find the German course and stories, also by English terms, and the English docs', async () => {
+  if (await isLessonCurrent('de', 'election'))
+    assertFirst('de', { Wahl: [germanTerm('wahl'), 'learn/de/election.html#um-stimmen-bitten'] });
   assertFirst('de', {
-    Wahl: [germanTerm('wahl'), 'learn/de/election.html#um-stimmen-bitten'],
     Wahlen: [germanTerm('wahl')],
     'Was ist eine Amtszeit?': [germanTerm('amtszeit')],
     term: [germanTerm('amtszeit')],
