@@ -49,7 +49,7 @@ export function figureHandlers(player, { hasQuiz, chooseAnswer, showInfo, eviden
       const isWorthGoingLive = thing && isInteractive;
       if (!isLive && !isWorthGoingLive) return;
       whenLiveInThisScene((live) => {
-        const facts = player.language.translate(live.select(thing));
+        const facts = live.select(thing, player.language.tag);
         const evidence = thing && evidenceLabel(thing);
         // A menu begins with the same facts.
         showInfo(opensMenu ? '' : (evidence ?? facts));
@@ -68,7 +68,7 @@ export function figureHandlers(player, { hasQuiz, chooseAnswer, showInfo, eviden
         releaseHold = isDown ? player.playhead.hold() : undefined;
       },
       onPartition: queued((groups) => player.whenLive((live) => live.partition(groups))),
-      labelOf: (thing) => player.language.translate(player.scenes.labelOf(thing)),
+      labelOf: (thing) => player.scenes.labelOf(thing, player.language.tag),
     }),
   };
 }

@@ -79,18 +79,22 @@ export class LiveScenes extends Scenes {
     }
   }
 
-  /** @param {Thing} thing */
-  labelOf(thing) {
-    return thingLabel(thing, this.app.session.view, this.app.session.vocabulary);
+  /**
+   * @param {Thing} thing
+   * @param {string} [tag] of a language
+   */
+  labelOf(thing, tag = 'en') {
+    return thingLabel(thing, this.app.session.view, this.app.session.vocabulary, tag);
   }
 
   /**
    * @param {Thing | undefined} thing
+   * @param {string} [tag] of a language
    * @returns {string} what it is, and what a node knows
    */
-  select(thing) {
+  select(thing, tag = 'en') {
     this.app.select(thing?.kind === 'entry' ? undefined : thing);
-    return thing ? thingFacts(thing, this.app.session.view, this.app.session.vocabulary) : '';
+    return thing ? thingFacts(thing, this.app.session.view, this.app.session.vocabulary, tag) : '';
   }
 
   /**

@@ -1,7 +1,10 @@
 // The scenes of a shipped story, or of the front page, without the simulation, from the recording that
 // tools/bundle/recordings.mjs has made.
 
-import { routeLabel } from '../../core/model/names.js';
+import { localName, routeLabel } from '../../core/model/names.js';
+import { roleName } from '../../core/model/protocol-words.js';
+import { joinItems } from '../../core/model/punctuation.js';
+import { nameTexts } from '../../core/model/texts/names.js';
 import { sceneIds } from '../../core/model/scene-ids.js';
 import { recordings } from '../../pkg/recordings/index.js';
 import { hasMoreConsequences, isActionScene } from './consequences.js';
@@ -135,12 +138,15 @@ export class RecordedScenes {
    * A recording knows less than a live run.
    *
    * @param {import('../stage/stage.js').Thing} thing
+   * @param {string} [tag] of a language
    */
-  labelOf(thing) {
+  labelOf(thing, tag = 'en') {
     if (thing.kind === 'link') return `${thing.from} – ${thing.to}`;
-    if (thing.kind === 'message') return routeLabel(thing.id);
+    if (thing.kind === 'message') return routeLabel(thing.id, tag);
     const node = thing.kind === 'node' && this.current.frames.at(-1)?.nodes.find(({ id }) => id === thing.id);
-    return node ? `${node.name}, ${node.isUp ? node.role : 'crashed'}` : thing.id;
+    if (!node) return thing.id;
+    const state = node.isUp ? roleName(node.role, tag) : nameTexts(tag).problem.crashed;
+    return joinItems([localName(node.name, tag), state], tag);
   }
 
   /**
