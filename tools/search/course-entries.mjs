@@ -2,6 +2,7 @@
 import { searchTexts } from '../../www/site/search/texts.js';
 import { editions } from '../lessons/book.mjs';
 import { locateTerms, sectionsOfLesson } from '../lessons/lesson-sections.mjs';
+import { splitAtCommas } from './grammar.mjs';
 import { SUBJECTS } from './section-subjects.mjs';
 
 /** @typedef {import('../../www/site/search/engine.js').Entry} Entry */
@@ -14,6 +15,19 @@ const TERM_WEIGHT = 0.7;
 const LESSON_WEIGHT = 1.5;
 /** The last section of a lesson sets a task, so it raises questions without answering them. */
 const TASK_WEIGHT = 0.6;
+
+/**
+ * What readers call a term or the subject of a lesson, in their language and in English.
+ *
+ * @param {'synonyms' | 'topics'} group
+ * @param {string} name
+ * @param {string} tag
+ */
+function otherNames(group, name, tag) {
+  /** @type {Record<string, string | undefined>[]} */
+  const tables = [searchTexts(tag)[group], searchTexts('en')[group]];
+  return tables.flatMap((table) => splitAtCommas(table[name] ?? ''));
+}
 
 /**
  * The docs are English for every reader, so the English search knows the translated terms, too.
@@ -44,7 +58,7 @@ function sectionEntry({ tag, folder, texts }, { lesson, href, heading, lines, sp
     weight: LESSON_WEIGHT,
   };
   if (heading) return entry;
-  const topics = [tag, 'en'].flatMap((language) => searchTexts(language).topics[lesson.name] ?? []);
+  const topics = otherNames('topics', lesson.name, tag);
   return {
     ...entry,
     context: number,
@@ -66,7 +80,7 @@ export function courseEntries(edition, lessons) {
   const englishNames = Object.keys(edition.glossary.terms);
   const glossary = places.map(([{ meaning, name }, { spellings, section }], at) => {
     const english = englishNames[at];
-    const synonyms = [tag, 'en'].flatMap((language) => searchTexts(language).synonyms[english] ?? []);
+    const synonyms = otherNames('synonyms', english, tag);
     const names = [...new Set([name, english, ...translationsOf(english), ...spellings, ...synonyms])];
     /** @type {Entry} */
     const entry = {

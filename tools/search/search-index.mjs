@@ -1,7 +1,6 @@
 // Writes what www/site/search/ searches: a file for each language, and one with the docs, which all languages share.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { searchTexts } from '../../www/site/search/texts.js';
 import { editions } from '../lessons/book.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { readManual } from '../manual/manual.mjs';
@@ -9,6 +8,7 @@ import { LANGUAGES } from '../shared/languages.mjs';
 import { openEdition } from '../site/overview-parts.mjs';
 import { courseEntries } from './course-entries.mjs';
 import { docsEntries } from './docs-entries.mjs';
+import { grammarOf } from './grammar.mjs';
 import { storyEntries } from './story-entries.mjs';
 
 /**
@@ -23,6 +23,6 @@ export async function writeSearchIndex(sources, to) {
     const course = editions.find((edition) => edition.tag === tag) ?? editions[0];
     const lessons = await readLessons(course.tag);
     const entries = [...courseEntries(course, lessons), ...storyEntries(await openEdition(sources, tag, ''), lessons)];
-    await writeFile(join(to, `${tag}.json`), JSON.stringify({ grammar: searchTexts(tag).grammar, entries }));
+    await writeFile(join(to, `${tag}.json`), JSON.stringify({ grammar: grammarOf(tag), entries }));
   }
 }

@@ -1,5 +1,6 @@
 // What the search finds among the stories.
 import { figuresOf } from '../lessons/lesson-files.mjs';
+import { themeTitle } from '../site/story-cards.mjs';
 
 /** @typedef {import('../../www/site/search/engine.js').Entry} Entry */
 /** @typedef {import('../site/overview-parts.mjs').Edition} Edition */
@@ -34,14 +35,15 @@ export function storyEntries({ stories, words, wasm, link, translate }, lessons)
     const isProtocolClear = protocol === 'raft' || title.includes(protocolTitle);
     const facts = [
       !isProtocolClear && protocolTitle,
-      words.themes[theme] ?? theme,
-      scenes > 0 ? words.scenes(scenes) : words.unnarrated,
+      themeTitle(words, theme),
+      scenes > 0 ? words.scenes({ count: scenes }) : words.unnarrated,
     ];
 
-    const description = story.replace(/\s+/g, ' ').replaceAll('`', '');
+    const translatedStory = translate(story);
+    const description = translatedStory.replace(/\s+/g, ' ').replaceAll('`', '');
     const isSpoiler = asked.has(name);
     const isTranslated = translate(title) !== title;
-    const [cardTitle, cardLine] = words.cards[/** @type {keyof typeof words.cards} */ (name)] ?? [];
+    const card = words.cards[/** @type {keyof typeof words.cards} */ (name)];
 
     return {
       kind: 'story',
@@ -49,10 +51,15 @@ export function storyEntries({ stories, words, wasm, link, translate }, lessons)
       title: translate(title),
       context: [...new Set(facts)].filter(Boolean).join(' · '),
       text: isSpoiler ? '' : description,
-      unshown: [isSpoiler && description, cardLine, protocolTitle].filter(Boolean).join('\n'),
-      topic: [...keywords.split(',', MAIN_KEYWORDS), cardTitle].filter(Boolean).join(', '),
+      unshown: [isSpoiler && description, translatedStory !== story && story, card?.line, protocolTitle]
+        .filter(Boolean)
+        .join('\n'),
+      topic: [...keywords.split(',', MAIN_KEYWORDS), card?.title].filter(Boolean).join(', '),
       keywords: [keywords, isTranslated && title].filter(Boolean).join(', '),
-      english: isTranslated ? ['text'] : ['title', 'text'],
+      english: [
+        ...(isTranslated ? [] : /** @type {const} */ (['title'])),
+        ...(translatedStory === story ? /** @type {const} */ (['text']) : []),
+      ],
     };
   });
 }

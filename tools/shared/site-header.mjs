@@ -2,16 +2,12 @@
 //
 // Its first link skips it, so each page needs a `<main id="content">`.
 import { pageTexts } from '../../www/core/texts/page.js';
-import { useTranslation } from '../../www/core/texts/catalogs.js';
-import { TRANSLATIONS } from './languages.mjs';
+import { escapeXml } from '../../www/views/stage/to-svg.js';
 
 /** @typedef {'home' | 'learn' | 'stories' | 'teach' | 'lab' | 'break' | 'docs'} Place */
 
 const LOGO = `<svg viewBox="0 0 16 16" aria-hidden="true"><circle cx="8" cy="3.4" r="2.8"/><circle cx="3" cy="12" r="2.8"/><circle cx="13" cy="12" r="2.8"/></svg>`;
 const MENU = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 7H20M4 12H20M4 17H20"/></svg>';
-
-// A whole language would need files of www/pkg/, which a first build has not written yet.
-await Promise.all(TRANSLATIONS.map(useTranslation));
 
 /**
  * The address of each place, from the root of the site.
@@ -49,12 +45,12 @@ export function siteHeader({ root, tag = 'en', place, content = '' }) {
       return `<a href="${root}${href}" data-place="${name}"${current}>${words[/** @type {keyof typeof places} */ (name)]}</a>`;
     })
     .join('');
-  const nav = `<nav aria-label="${words.places}">${links}</nav>`;
+  const nav = `<nav aria-label="${escapeXml(words.places)}">${links}</nav>`;
   return [
     `<header class="site-header" lang="${tag}">`,
     `<a class="skip" href="#content">${words.skip}</a>`,
     `<a class="brand" href="${root}${home}" aria-label="Raft Playground">${LOGO}<span>Raft Playground</span></a>${content}`,
     // Without a script, only a second list can be always open on a wide screen and fold on a narrow one.
-    `${nav}<details><summary aria-label="${words.menu}">${MENU}</summary>${nav}</details></header>`,
+    `${nav}<details><summary aria-label="${escapeXml(words.menu)}">${MENU}</summary>${nav}</details></header>`,
   ].join('');
 }

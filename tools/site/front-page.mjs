@@ -28,8 +28,8 @@ async function learn(edition) {
   const { number, section, title } = lessons.filter(({ text }) => text.includes('scenario="replication"'))[0];
   return entrance({
     title: words.learn,
-    figure: `<small>${words.lesson(number, section)}</small><b>${escapeXml(title)}</b>${await picture(edition, 'replication', { scene: '5' })}`,
-    text: words.learnText(lessons.filter(({ rules }) => !rules).length),
+    figure: `<small>${words.lesson({ number, section })}</small><b>${escapeXml(title)}</b>${await picture(edition, 'replication', { scene: '5' })}`,
+    text: words.learnText({ count: lessons.filter(({ rules }) => !rules).length }),
     links: [
       [words.firstLesson, `${place('learn')}${lessons[0].name}.html`],
       [words.lessons, place('learn')],
@@ -76,7 +76,7 @@ function test({ wasm, link, place, words: { front: words } }) {
   return entrance({
     title: words.test,
     figure: `<small>${EXAMPLE.name}</small><b class="wrong">${words.notLinearizable}</b>
-${drawHistory(layoutWindow(report))}<span>${words.conflict(report.total)}</span>`,
+${drawHistory(layoutWindow(report))}<span>${words.conflict({ count: report.total })}</span>`,
     text: words.testText,
     links: [
       [words.testGuide, `${place('docs')}test-your-raft.html`],
@@ -93,7 +93,7 @@ export function runItYourself({ repository, root, words: { front: words } }) {
   return `<div><h2>${words.run}</h2><p>${words.runText}</p></div>
 <div class="commands"><pre>${commands.map((line) => `<code>${line}</code>`).join('\n')}</pre>
 <p>${needs} <a href="${root}docs/install.html">${words.otherWays}</a></p><p role="status"></p>
-<button type="button" data-copied="${words.copied}" data-selected="${words.selected}">${words.copy}</button></div>`;
+<button type="button" data-copied="${escapeXml(words.copied)}" data-selected="${escapeXml(words.selected)}">${words.copy}</button></div>`;
 }
 
 /**
@@ -112,7 +112,7 @@ ${footer(edition, 'home', runItYourself(edition))}`;
 
 /** @param {Edition} edition */
 const heading = ({ tag, names, stories, place, words: { front: words } }) =>
-  `<div class="front-head if-${tag}" data-failed="${words.failed}"><h2>${names.stories}</h2><p>${words.stories}</p><a href="${place('stories')}">${words.all(stories.length)}</a></div>`;
+  `<div class="front-head if-${tag}" data-failed="${escapeXml(words.failed)}"><h2>${names.stories}</h2><p>${words.stories}</p><a href="${place('stories')}">${words.all({ count: stories.length })}</a></div>`;
 
 /**
  * @param {import('./overview-parts.mjs').Sources} sources

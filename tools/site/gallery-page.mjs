@@ -1,6 +1,6 @@
 // The page Stories: a few to watch first, some more as cards, and the others by theme.
 import { escapeXml } from '../../www/views/stage/to-svg.js';
-import { CARDS, storyCards } from './story-cards.mjs';
+import { CARDS, storyCards, themeTitle } from './story-cards.mjs';
 
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
 /** @typedef {import('../../www/core/model/types.js').ListedScenario} Story */
@@ -20,11 +20,9 @@ const ROWS = 5;
  * @param {Edition} edition
  * @param {Story} story
  */
-const themeOf = ({ words }, { theme }) => words.themes[theme] ?? theme;
+const themeOf = ({ words }, { theme }) => themeTitle(words, theme);
 
 /**
- * Stories without scenes have no translation.
- *
  * @param {Edition} edition
  * @param {Story} story
  */
@@ -50,7 +48,7 @@ function byTheme(edition, stories) {
   );
   const lists = ordered.map(([theme, rows]) => {
     const folded = rows.length > ROWS ? rows.splice(ROWS - 1) : [];
-    const more = `<details><summary>${edition.words.stories.more(folded.length)}</summary><ul>${folded.join('')}</ul></details>`;
+    const more = `<details><summary>${edition.words.stories.more({ count: folded.length })}</summary><ul>${folded.join('')}</ul></details>`;
     return `<div><h3>${escapeXml(theme)}</h3><ul>${rows.join('')}</ul>${folded.length > 0 ? more : ''}</div>`;
   });
   return `<div class="themes">${lists.join('\n')}</div>`;
@@ -69,8 +67,8 @@ export async function galleryPage(edition) {
 <div class="gallery"><h2>${words.first}</h2><p class="lead">${words.firstText}</p>
 ${await storyCards(edition, FIRST_STORIES, { isNumbered: true })}
 <h2>${words.next}</h2>${await storyCards(edition, otherCards)}
-<h2>${words.byTheme(narrated.length)}</h2>${byTheme(edition, narrated)}
-<details id="unnarrated"><summary><h2>${words.unnarrated(unnarrated.length)}</h2></summary>
+<h2>${words.byTheme({ count: narrated.length })}</h2>${byTheme(edition, narrated)}
+<details id="unnarrated"><summary><h2>${words.unnarrated({ count: unnarrated.length })}</h2></summary>
 <p class="lead">${words.unnarratedText}</p>${byTheme(edition, unnarrated)}</details></div>`;
-  return { description: words.description(stories.length), scripts: ['gallery.js'], content };
+  return { description: words.description({ count: stories.length }), scripts: ['gallery.js'], content };
 }

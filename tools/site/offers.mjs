@@ -31,13 +31,11 @@ function lessonOf(lessons, { name }) {
  * @param {Story} story
  * @returns {Offer}
  */
-function storyOffer({ tag, words, translate }, { name, title, scenes }) {
-  const isNarrated = scenes > 0;
+function storyOffer({ tag, words, translate }, { name, title }) {
   return {
     label: words.offers.nextStory,
     title: translate(title),
-    // Only narrated stories are translated.
-    lang: isNarrated ? tag : 'en',
+    lang: translate(title) === title ? 'en' : tag,
     href: `?story=${name}`,
   };
 }
@@ -51,7 +49,7 @@ function storyOffer({ tag, words, translate }, { name, title, scenes }) {
 async function lessonOffer({ from, words, place }, lesson, lang) {
   const { number, title, name } = lesson;
   const { minutes } = await measureLesson(from, lesson);
-  return { label: words.offers.lesson(number, minutes), title, lang, href: `${place('learn')}${name}.html` };
+  return { label: words.offers.lesson({ number, minutes }), title, lang, href: `${place('learn')}${name}.html` };
 }
 
 /**

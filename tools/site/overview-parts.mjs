@@ -5,6 +5,7 @@ import { parse } from 'smol-toml';
 import { sceneCount } from '../../www/core/model/scene-ids.js';
 import { siteTexts } from '../../www/site/pages/texts.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
+import { languageName } from '../../www/core/texts/language-name.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
 import { pageTexts } from '../../www/core/texts/page.js';
 import { LANGUAGES } from '../shared/languages.mjs';
@@ -112,7 +113,7 @@ export function footer({ tag, root, words, license, repository }, place, content
   const languages = LANGUAGES.filter((other) => other !== tag).map((other) => {
     // The front page would choose the language of the browser again.
     const href = place === 'home' ? `?lang=${other}` : placesIn(other)[place];
-    return `<a href="${root}${href}" lang="${other}" hreflang="${other}">${siteTexts(other).language}</a>`;
+    return `<a href="${root}${href}" lang="${other}" hreflang="${other}">${languageName(other)}</a>`;
   });
   const sourceLink = repository ? `<a href="${escapeXml(repository)}"><b>${source}</b></a>` : '';
   return `<footer>${content}<div class="links">${sourceLink}

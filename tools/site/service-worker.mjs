@@ -2,10 +2,9 @@
 import { transform } from 'esbuild';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { pageTexts } from '../../www/core/texts/page.js';
 import { siteTexts } from '../../www/site/pages/texts.js';
-import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
+import { LANGUAGES } from '../shared/languages.mjs';
 import { listFiles } from '../shared/output-directory.mjs';
 import { TARGET, readStyles } from '../shared/styles.mjs';
 import { integrityOf } from './earlier-builds.mjs';
@@ -35,7 +34,6 @@ async function addScript(folder, page, script) {
 
 /** @param {string} folder */
 async function writeReloadOffer(folder) {
-  await Promise.all(TRANSLATIONS.map(useTranslation));
   const texts = LANGUAGES.map((tag) => {
     const { reload, close } = pageTexts(tag).notLoaded;
     return [tag, { outdated: siteTexts(tag).outdated, reload, close }];

@@ -1,4 +1,4 @@
-// The stories that have a card with a picture. Their words are in www/site/pages/texts/.
+// The stories that have a card with a picture. Their words are in www/site/pages/texts.js.
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { picture } from './overview-parts.mjs';
 
@@ -32,12 +32,46 @@ export const CARDS = {
 export async function storyCards(edition, names, { isNumbered = false } = {}) {
   const { words, stories, link } = edition;
   const card = async (/** @type {CardName} */ name, /** @type {number} */ index) => {
-    const [title, line] = words.cards[name].map(escapeXml);
+    const title = escapeXml(words.cards[name].title);
+    const line = escapeXml(words.cards[name].line);
     const { scenes = 0 } = stories.find((story) => story.name === name) ?? {};
     const number = isNumbered ? `${index + 1}. ` : '';
     return `<li><a href="${link(`story=${name}`)}"><div class="frame">${await picture(edition, name, CARDS[name])}</div>
-<b>${number}${title}</b> <small>${words.scenes(scenes)}</small> <span>${line}</span></a></li>`;
+<b>${number}${title}</b> <small>${words.scenes({ count: scenes })}</small> <span>${line}</span></a></li>`;
   };
   const tag = isNumbered ? 'ol' : 'ul';
   return `<${tag} class="cards">${(await Promise.all(names.map(card))).join('\n')}</${tag}>`;
+}
+
+/**
+ * The key of the heading for each theme in scenarios/list.toml. Themes with the same heading are one.
+ *
+ * @type {Record<string, keyof import('./overview-parts.mjs').Edition['words']['themes'] | undefined>}
+ */
+const THEMES = {
+  'Why consensus': 'consensus',
+  Elections: 'elections',
+  'More on elections': 'elections',
+  Replication: 'replication',
+  'More on replication': 'replication',
+  'Partitions and availability': 'partitions',
+  Safety: 'safety',
+  'Clients and reads': 'clients',
+  'More on clients and reads': 'clients',
+  Snapshots: 'disks',
+  'More on disks and snapshots': 'disks',
+  'Membership changes': 'members',
+  'More on membership changes': 'members',
+  'Multi-Paxos': 'paxos',
+  'Other protocols': 'others',
+  'Key-value store': 'store',
+};
+
+/**
+ * @param {import('./overview-parts.mjs').Edition['words']} words
+ * @param {string} theme
+ */
+export function themeTitle(words, theme) {
+  const key = THEMES[theme];
+  return key ? words.themes[key] : theme;
 }

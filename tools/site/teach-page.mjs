@@ -43,7 +43,7 @@ async function lecture(edition, name) {
   const { title, subtitle, stories } = await readBuiltInLecture(from, name);
   const story = PICTURES[name];
   const figure = await captionedPicture(edition, story, CARDS[story]);
-  const text = `${escapeXml(translate(subtitle))} (${words.teach.stories(stories.length)}).`;
+  const text = escapeXml(words.teach.lecture({ subtitle: translate(subtitle), count: stories.length }));
   return entrance(
     { title: escapeXml(translate(title)), figure, text, links: [[words.teach.start, link(`lecture=${name}`)]] },
     'h3',
@@ -89,7 +89,7 @@ async function coursework({ from, tag, root, place, words: { teach } }) {
     {
       title: teach.lessons,
       figure: listOf(titles.slice(0, LISTED)),
-      text: teach.lessonsText(titles.length - 1),
+      text: teach.lessonsText({ count: titles.length - 1 }),
       links: [
         [teach.lessonsStart, place('learn')],
         [teach.manual, `${root}docs/teaching.html`],
@@ -112,7 +112,7 @@ async function coursework({ from, tag, root, place, words: { teach } }) {
     {
       title: teach.lab,
       figure: `<div lang="en">${listOf(stages)}</div>`,
-      text: teach.labText(stages.length),
+      text: teach.labText({ parts: stages.length }),
       links: [[teach.labStart, `${root}docs/lab.html`]],
     },
     'h3',
@@ -146,7 +146,7 @@ export async function teachPage(edition) {
   const exercises = entrance({
     title: words.exercises,
     figure: exerciseFigure(edition),
-    text: words.exercisesText(Object.keys(KINDS).length, LEVELS.length),
+    text: words.exercisesText({ kinds: Object.keys(KINDS).length, levels: LEVELS.length }),
     links: [
       [
         words.exercisesStart,

@@ -7,6 +7,8 @@ import { parse } from '@messageformat/parser';
 
 /** @typedef {{ message: Message, text: string }} Wording a message in one language */
 
+const HTML_TAG = /<[a-z/!]/i;
+
 /** @type {Map<string, MessageFormat>} */
 const compilers = new Map();
 
@@ -50,6 +52,8 @@ function placeholdersOf(text) {
  * @throws {Error} if it is no valid ICU message, or its placeholders are wrong
  */
 export function checkTranslation({ message, text }, tag) {
+  // Some pages are written from their messages as they are.
+  if (HTML_TAG.test(text) && !HTML_TAG.test(message.english)) throw new Error('a translation cannot add HTML.');
   if (message.isPlain) return;
   const own = placeholdersOf(text);
   // This finds plural forms that the language doesn't have, and a missing `other`.

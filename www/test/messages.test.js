@@ -32,7 +32,8 @@ test('it can choose its own branches', () => {
   check('{isOld, select, true {old} other {new}} voter', 'votant');
 });
 
-test('invalid ICU is refused', () => {
+test('invalid ICU and HTML are refused', () => {
+  assert.throws(() => check('Next', '<img src=x>'), /cannot add HTML/);
   assert.throws(() => check('{n} votes', '{n voix'));
   assert.throws(() => check('{n} votes', '{n, plural, one {voix}}'), /other/);
   assert.throws(() => check('{n} votes', '{n, plural, few {voix} other {voix}}'), /few/);

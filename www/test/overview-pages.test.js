@@ -7,6 +7,8 @@ import { LANGUAGES, TRANSLATIONS } from '../../tools/shared/languages.mjs';
 import { OVERVIEW_PAGES } from '../../tools/site/overview-pages.mjs';
 import { LECTURES } from '../core/model/lectures.js';
 import { shippedScenarios } from './shipped-scenarios.js';
+import { loadLanguage } from '../core/texts/languages.js';
+import { themeTitle } from '../../tools/site/story-cards.mjs';
 
 const SITE = 'https://site.example/raft/';
 
@@ -110,18 +112,20 @@ test('the front page leads to the experiments, and says how many there are', () 
   }
 });
 
-test('a translation keeps its language in links, has all themes, and marks titles that it lacks', async () => {
+test('a translation keeps its language in links, and marks only titles as English that it lacks', async () => {
   for (const tag of TRANSLATIONS) {
     for (const page of pages.filter((each) => each.tag === tag)) {
       const opening = linksIn(page).filter(({ pathname, search }) => pathname === '/raft/' && search !== '?lang=en');
       for (const { searchParams, href } of opening) assert.equal(searchParams.get('lang'), tag, href);
       assert.match(page.html, /hreflang="en">English</);
     }
-    const { texts } = await import(`../site/pages/texts/${tag}.js`);
-    assert.deepEqual(new Set(Object.keys(texts.themes)), new Set(stories.map(({ theme }) => theme)));
+    const { translate } = await loadLanguage(tag);
     const { html } = pagesOf('stories').find((page) => page.tag === tag);
     const english = new Set([...html.matchAll(/story=(\w+)[^>]*><span lang="en">/g)].map(([, name]) => name));
-    for (const { name, text } of stories) assert.equal(english.has(name), !/^say /m.test(text), name);
+    for (const name of english) {
+      const { title } = stories.find((story) => story.name === name);
+      assert.equal(translate(title), title, name);
+    }
   }
 });
 
@@ -131,4 +135,9 @@ test('chats find a title and a description without the address of the site', () 
     assert.match(html, /og:title" content="(?!undefined)\w.*\s.*og:description" content="[^"]{50}/, folder);
     assert.doesNotMatch(html, /og:(image|url)/);
   }
+});
+
+test('every theme has a heading that can be translated', () => {
+  const keys = new Proxy({}, { get: () => 'from the catalog' });
+  for (const { theme } of stories) assert.equal(themeTitle({ themes: keys }, theme), 'from the catalog', theme);
 });

@@ -164,6 +164,18 @@ test('German pages find the German course and stories, also by English terms, an
   });
 });
 
+test('Chinese is split into words, in queries and in texts', () => {
+  const firstTitle = (query) => searches['zh-Hans'](query)[0]?.title;
+  for (const query of ['任期', '什么是任期？', '任期是什么意思', 'term'])
+    assert.equal(firstTitle(query), '任期', query);
+  assert.equal(firstTitle('选主'), '选举');
+  assert.equal(firstTitle('多数'), '多数派');
+
+  const [{ passage }] = searches['zh-Hans']('随机超时').filter(({ kind }) => kind === 'lesson');
+  assert.ok(passage.some(({ text, isMatch }) => isMatch && text === '随机'));
+  assert.ok(passage.map(({ text }) => text).join('').length < 220);
+});
+
 test('each name in the glossary finds its own entry first', () => {
   for (const { tag, glossary } of editions) {
     for (const { meaning, name } of Object.values(glossary.terms))
@@ -218,10 +230,9 @@ test('each result has its target', () => {
 test('each synonym belongs to a term, and each topic to a lesson', async () => {
   const terms = Object.keys(editions[0].glossary.terms);
   const lessons = (await readLessons()).map(({ name }) => name);
-  for (const { synonyms, topics } of LANGUAGES.map(searchTexts)) {
-    for (const name of Object.keys(synonyms)) assert.ok(terms.includes(name), name);
-    for (const name of Object.keys(topics)) assert.ok(lessons.includes(name), name);
-  }
+  const { synonyms, topics } = searchTexts('en');
+  for (const name of Object.keys(synonyms)) assert.ok(terms.includes(name), name);
+  for (const name of Object.keys(topics)) assert.ok(lessons.includes(name), name);
 });
 
 test('the index has no question of a lesson, and no reason for a choice', async () => {

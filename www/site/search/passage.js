@@ -1,6 +1,6 @@
 // The few words of a result that show why it was found.
 
-import { WORD, wordsOf } from './words.js';
+import { piecesOf, wordsOf } from './words.js';
 
 /** @typedef {{ text: string, isMatch: boolean }[]} Passage */
 
@@ -16,7 +16,14 @@ const LONGEST_QUOTE = 320;
  * @returns {Passage}
  */
 export const markMatches = (text, matchesOf) =>
-  text.split(WORD).map((piece) => ({ text: piece, isMatch: matchesOf(piece).length > 0 }));
+  piecesOf(text).map((piece) => ({ text: piece.text, isMatch: matchesOf(piece.text).length > 0 }));
+
+/**
+ * The positions at which a line can be cut: its ends, and after each space or Chinese punctuation mark.
+ *
+ * @param {string} line
+ */
+const cutsOf = (line) => [0, ...Array.from(line.matchAll(/[ ，。；：？！]/g), ({ index }) => index + 1), line.length];
 
 /**
  * A part of the line with the most different matches. Without any, it is the beginning of the text.
@@ -32,13 +39,14 @@ export function excerptOf(text, matchesOf) {
   const firstMatch = pieces.findIndex(({ isMatch }) => isMatch);
   const before = pieces.slice(0, Math.max(firstMatch, 0)).map((piece) => piece.text);
   const latestStart = Math.min(before.join('').length - LEAD, line.length - LENGTH);
-  const start = line.lastIndexOf(' ', latestStart) + 1;
-  const end = `${line} `.indexOf(' ', Math.min(start + LENGTH, line.length));
-  return `${start > 0 ? '… ' : ''}${line.slice(start, end)}${end < line.length ? ' …' : ''}`;
+  const cuts = cutsOf(line);
+  const start = Math.max(0, ...cuts.filter((cut) => cut <= latestStart + 1));
+  const end = cuts.find((cut) => cut > start + LENGTH) ?? line.length;
+  return `${start > 0 ? '… ' : ''}${line.slice(start, end).trimEnd()}${end < line.length ? ' …' : ''}`;
 }
 
 /** @param {string} line */
-export const sentencesOf = (line) => line.replace(/([.?!][”“)]?) /g, '$1\n').split('\n');
+export const sentencesOf = (line) => line.replace(/([.?!][”“)]?) |([。？！][”）]?)(?=[^”）])/g, '$1$2\n').split('\n');
 
 /**
  * As many whole sentences as it takes to fill a passage.
@@ -48,7 +56,9 @@ export const sentencesOf = (line) => line.replace(/([.?!][”“)]?) /g, '$1\n')
 export function quoteFrom([first, ...others]) {
   let quote = first;
   for (const sentence of others) {
-    if (quote.length < LENGTH) quote += ` ${sentence}`;
+    if (quote.length < LENGTH) quote += /[。？！]$/.test(quote) ? sentence : ` ${sentence}`;
   }
-  return quote.length > LONGEST_QUOTE ? `${quote.slice(0, quote.lastIndexOf(' ', LONGEST_QUOTE))} …` : quote;
+  if (quote.length <= LONGEST_QUOTE) return quote;
+  const end = Math.max(...cutsOf(quote).filter((cut) => cut <= LONGEST_QUOTE + 1));
+  return `${quote.slice(0, end).trimEnd()} …`;
 }

@@ -119,7 +119,7 @@ export function createReader(grammar, spelling) {
   function isQuestion(query) {
     const words = wordsOf(query);
     if (words.length < SHORTEST_QUESTION) return false;
-    return words.length >= SHORTEST_SENTENCE || query.endsWith('?') || questionWords.has(words[0].toLowerCase());
+    return words.length >= SHORTEST_SENTENCE || /[?？]$/.test(query) || questionWords.has(words[0].toLowerCase());
   }
 
   const isAboutProduct = (/** @type {Concept} */ { root }) => productRoots.has(root) || root.startsWith('--');

@@ -10,7 +10,14 @@ const box = /** @type {HTMLElement} */ (document.querySelector('.site-search'));
 const field = /** @type {HTMLInputElement} */ (box.querySelector('input'));
 const status = /** @type {HTMLElement} */ (box.querySelector('[aria-live]'));
 const listBox = /** @type {HTMLElement} */ (box.querySelector('[role=listbox]'));
-/** @type {{ texts: typeof import('./texts/en.js').texts.field, favored?: import('./engine.js').Kind }} */
+/**
+ * The build has left the placeholders in the two messages that have one.
+ *
+ * @typedef {Omit<ReturnType<typeof import('./texts.js').searchTexts>['field'], 'found' | 'notFound'>
+ *   & { found: string, notFound: string }} FieldTexts
+ */
+
+/** @type {{ texts: FieldTexts, favored?: import('./engine.js').Kind }} */
 const { texts, favored } = JSON.parse(box.dataset.settings ?? '');
 const list = new ResultList(listBox, field, texts.kinds);
 

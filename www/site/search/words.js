@@ -15,12 +15,32 @@
  */
 
 /** A word, a name such as `pre_vote`, or an option such as `--json`. */
-export const WORD = /((?:--)?[\p{L}\p{N}]+(?:[-_][\p{L}\p{N}]+)*)/u;
+const WORD = /((?:--)?[\p{L}\p{N}]+(?:[-_][\p{L}\p{N}]+)*)/u;
 /** In a shorter word, such as "its", what looks like an ending is not one. */
 const SHORTEST_PLURAL = 4;
 
+/** Scripts that put no spaces between words. */
+const UNSPACED = /([\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]+)/u;
+/** Firefox before version 125 has none, and then takes each character for a word. */
+const segmenter = 'Segmenter' in Intl ? new Intl.Segmenter('zh', { granularity: 'word' }) : undefined;
+
+/**
+ * Cuts a text into its words and what lies between them.
+ *
+ * @param {string} text
+ * @returns {{ text: string, isWord: boolean }[]}
+ */
+export function piecesOf(text) {
+  return text.split(UNSPACED).flatMap((run, runIndex) => {
+    const isUnspaced = runIndex % 2 === 1;
+    if (!isUnspaced) return run.split(WORD).map((piece, at) => ({ text: piece, isWord: at % 2 === 1 }));
+    const words = segmenter ? Array.from(segmenter.segment(run), ({ segment }) => segment) : [...run];
+    return words.map((word) => ({ text: word, isWord: true }));
+  });
+}
+
 /** @param {string} text */
-export const wordsOf = (text) => text.split(WORD).filter((_, at) => at % 2 === 1);
+export const wordsOf = (text) => piecesOf(text).flatMap((piece) => (piece.isWord ? piece.text : []));
 
 /** @param {string} word */
 const withoutAccents = (word) => word.normalize('NFD').replace(/\p{M}/gu, '').replaceAll('ß', 'ss');
@@ -29,7 +49,7 @@ const withoutAccents = (word) => word.normalize('NFD').replace(/\p{M}/gu, '').re
 
 /** @param {Grammar} grammar */
 export function createSpelling(grammar) {
-  const fillers = new Set(grammar.fillers.split(/\s+/));
+  const fillers = new Set(wordsOf(grammar.fillers));
   const endings = grammar.endings.map(([pattern, replacement]) => ({ pattern: new RegExp(pattern), replacement }));
   /** @type {Map<string, string[]>} */
   const knownForms = new Map();
@@ -64,7 +84,7 @@ export function createSpelling(grammar) {
     return forms;
   }
 
-  const categories = new Set(grammar.categories.split(' ').map(stemOf));
+  const categories = new Set(wordsOf(grammar.categories).map(stemOf));
   const isCategory = (/** @type {string} */ word) => categories.has(stemOf(word));
   const isFiller = (/** @type {string} */ word) => fillers.has(word.toLowerCase());
 

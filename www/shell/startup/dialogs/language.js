@@ -2,6 +2,7 @@
 
 import { html, render } from 'lit-html';
 import { LANGUAGES } from '#languages';
+import { languageName } from '../../../core/texts/language-name.js';
 import { withMarkup } from '../../../core/texts/with-markup.js';
 import { withOptions } from '../../../core/widgets/address.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
@@ -42,7 +43,7 @@ export function openLanguages(host, current) {
       aria-current=${tag === current}
       @click=${() => (tag === current ? closeDialog(body) : switchTo(tag))}
     >
-      ${new Intl.DisplayNames(tag, { type: 'language' }).of(tag)}
+      ${languageName(tag)}
     </button>`;
   render(
     html`<div class="row">${LANGUAGES.map(choice)}</div>
