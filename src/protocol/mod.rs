@@ -61,7 +61,7 @@ pub use invariant::{ANY_CHANGE, CheckResult, Claim, Contradiction, Invariant, No
 pub use option::ProtocolOption;
 pub(crate) use reason::{Awaited, Delays, Point, Statement};
 pub use reason::{ClusterState, Explanation, Reason};
-pub(crate) use remark::{Reaction, Remark, already_counted, known_entries, known_request, nothing_new};
+pub(crate) use remark::{Reaction, Remark, already_counted, known_entries, known_request, note_that, nothing_new};
 pub(crate) use sentence::{NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence};
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};

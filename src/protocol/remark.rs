@@ -5,7 +5,7 @@
 //! runs that somebody observes have any.
 
 use crate::protocol::view::Description;
-use crate::protocol::{Sentence, reason};
+use crate::protocol::{Sentence, reason, sentence};
 use crate::types::NodeId;
 
 /// An addition to one event of a step.
@@ -45,6 +45,11 @@ impl Description {
             _ => self,
         }
     }
+}
+
+/// A `note` that a program can recognize. Programs rely on its kind, so the value `why` tells what it is about.
+pub(crate) fn note_that(clause: Sentence) -> Sentence {
+    sentence!("note"(), "{why}").because(clause)
 }
 
 /// The reaction to a second copy of a vote, a promise or the like.

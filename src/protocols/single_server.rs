@@ -19,12 +19,12 @@ use std::sync::Arc;
 use crate::kv::{Outcome, Request, ShownKeys, Store, schedule_text};
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::protocol::view::{
-    AppliedRequest, CommitWords, DescribeMessage, DescribeNote, Epoch, EventText, Fact, MessageView, MessageWord,
-    NodeView, RoleMark, RoleWord, Shape, Slot, SlotKind, Vocabulary, Weight, Window,
+    AppliedRequest, CommitWords, DescribeMessage, DescribeNote, Description, Epoch, EventText, Fact, MessageView,
+    MessageWord, NodeView, RoleMark, RoleWord, Shape, Slot, SlotKind, Vocabulary, Weight, Window,
 };
 use crate::protocol::{
     Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, ProcessKind,
-    Protocol, TimerName,
+    Protocol, TimerName, node_id, note_that, reason, sentence,
 };
 use crate::rng::StableHasher;
 use crate::types::{ClientId, NodeId, PersistentVec};
@@ -127,12 +127,15 @@ impl DescribeNote for Note {
     }
 
     fn describe(&self) -> EventText {
-        match self {
-            Note::Applied(_, request, outcome) => {
-                EventText::new(Weight::Story, "", schedule_text(&request.command, outcome))
-            }
-            Note::Replayed(last) => EventText::new(Weight::Story, "", format!("replays its log up to entry {last}")),
-        }
+        self.describe_with_kind().write(&node_id).2
+    }
+
+    fn describe_with_kind(&self) -> Description {
+        let sentence = match self {
+            Note::Applied(_, request, outcome) => sentence!("note"(), "{}", schedule_text(&request.command, outcome)),
+            Note::Replayed(last) => note_that(reason!("log-replayed"(last), "replays its log up to entry {last}")),
+        };
+        Description { weight: Weight::Story, section: "", landmark: None, sentence }
     }
 }
 

@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use super::{Envelope, Member, Node};
 use crate::kv::{Outcome, Request, outcome_text};
-use crate::protocol::view::{ANY_MESSAGE, AppliedRequest, DescribeMessage, DescribeNote, EventText, Landmark, Weight};
-use crate::protocol::{Answer, Effects, Reaction, Remark, Sentence, TimerName};
+use crate::protocol::view::{
+    ANY_MESSAGE, AppliedRequest, DescribeMessage, DescribeNote, Description, EventText, Landmark, Weight,
+};
+use crate::protocol::{Answer, Effects, Reaction, Remark, Sentence, TimerName, node_id, note_that, reason, sentence};
 use crate::types::{NodeId, Spread};
 
 /// What a server knows of its cluster, and what it can do. All of it happens in order, after the function has returned.
@@ -176,19 +178,40 @@ impl DescribeNote for Note {
     }
 
     fn describe(&self) -> EventText {
-        match self {
-            Note::Text(text) => EventText::new(Weight::Story, "", text.clone()),
-            Note::Leads(role, _, 0) => EventText::new(Weight::Key, "", format!("is {role} now")).mark(Landmark::Leader),
+        self.describe_with_kind().write(&node_id).2
+    }
+
+    fn describe_with_kind(&self) -> Description {
+        let (weight, landmark, what) = match self {
+            Note::Text(text) => {
+                let sentence = sentence!("note"(), "{}", text);
+                return Description { weight: Weight::Story, section: "", landmark: None, sentence };
+            }
+            Note::Leads(role, _, 0) => {
+                (Weight::Key, Some(Landmark::Leader), reason!("role-taken"(role), "is {role} now"))
+            }
             Note::Leads(role, epoch, number) => {
-                EventText::new(Weight::Key, "", format!("is {role} of {epoch} {number}")).mark(Landmark::Leader)
+                let what = reason!("epoch-led"(role, epoch, number), "is {role} of {epoch} {number}");
+                (Weight::Key, Some(Landmark::Leader), what)
             }
             Note::Committed(last) => {
-                EventText::new(Weight::Key, "", format!("commits up to entry {last}")).mark(Landmark::Commit)
+                (Weight::Key, Some(Landmark::Commit), reason!("log-committed"(last), "commits up to entry {last}"))
             }
-            Note::Applied(slot, request, outcome) => {
-                let outcome = outcome.as_ref().map_or("again, without effect".to_string(), outcome_text);
-                EventText::new(Weight::Detail, "", format!("applies entry {slot}, {}: {outcome}", request.command))
+            Note::Applied(slot, request, Some(outcome)) => {
+                let what = reason!(
+                    "request-applied"(slot, command = request.command, outcome = outcome_text(outcome)),
+                    "applies entry {slot}, {command}: {outcome}"
+                );
+                (Weight::Detail, None, what)
             }
-        }
+            Note::Applied(slot, request, None) => {
+                let what = reason!(
+                    "request-repeated"(slot, command = request.command),
+                    "applies entry {slot}, {command}: again, without effect"
+                );
+                (Weight::Detail, None, what)
+            }
+        };
+        Description { weight, section: "", landmark, sentence: note_that(what) }
     }
 }
