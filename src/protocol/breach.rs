@@ -8,7 +8,7 @@ use crate::types::NodeId;
 /// An act that a correct node would not have done in this step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Breach {
-    /// Selects the sentence in `www/core/texts/en/narration.js`. It begins with `bug-`.
+    /// Selects the sentence in `www/core/texts/narration.js`. It begins with `bug-`.
     pub(crate) kind: &'static str,
     /// The other node that the act concerns, such as the candidate that gets a vote.
     pub(crate) other: Option<NodeId>,

@@ -14,7 +14,7 @@
 // 2. Match the new case in this file or `src/raft/show/note_text.rs`, and describe it with a `sentence!`, which
 //    declares the kind and its values. For a `SimEvent`, check that `is_fault` and `landmark` classify it correctly.
 // 3. Give the kind a variant in `src/playground/timeline/event_data.rs`, on which stories and "Why?" can match.
-// 4. Regenerate `docs/kinds.md`, and translate the sentence in `www/core/texts/de/kinds.js`.
+// 4. Regenerate `docs/kinds.md`, and translate the sentence in `www/locales/*/events.po` if you can.
 // 5. If the fuzzer can't reach the event, give the reason in `EXCEPTIONS` in `tests/native/swarm_reach.rs`.
 // 6. Run `./build.sh test native unit`.
 //

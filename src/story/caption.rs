@@ -7,7 +7,7 @@ use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::protocol::{Part, Value};
 use crate::types::{NodeId, NodeSet, Process, Text};
 
-/// What a scene says, in no language. `www/core/texts/en/narration.js` has the English for each kind.
+/// What a scene says, in no language. `www/core/texts/narration.js` has the English for each kind.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(rename = "Saying"))]
 pub(crate) struct Caption {

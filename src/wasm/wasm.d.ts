@@ -1304,7 +1304,7 @@ export interface RunningRequest {
   busy: boolean;
 }
 
-/** What a scene says, in no language. `www/core/texts/en/narration.js` has the English for each kind. */
+/** What a scene says, in no language. `www/core/texts/narration.js` has the English for each kind. */
 export interface Saying {
   /** Selects the sentence: `leader-crashed`. The kinds of events are among these. */
   kind: string;

@@ -77,9 +77,11 @@ export class Canvas {
     this.#ys = new Map(ids.map((id, i) => [id, Math.round(top + (i + 0.55) * this.laneHeight)]));
 
     this.headRadius = Math.min(MAX_HEAD_RADIUS, this.laneHeight * 0.31);
-    const names = [...graph.lanes.values()].map(([{ card }]) => localName(card.name, options.tag));
+    const englishNames = [...graph.lanes.values()].map(([{ card }]) => card.name);
+    const names = englishNames.map((name) => localName(name, options.tag));
+    // A Chinese name has few characters, but fits on a head no better than the English one.
     this.hasNamesBeside =
-      this.headRadius < MIN_RADIUS_FOR_NAME || names.some((name) => name.length > MAX_LETTERS_ON_HEAD);
+      this.headRadius < MIN_RADIUS_FOR_NAME || englishNames.some((name) => name.length > MAX_LETTERS_ON_HEAD);
     const nameWidth = this.hasNamesBeside ? Math.max(...names.map((name) => textWidth(name, TEXT))) + 8 : 0;
     const nodeWidth = 2 * this.headRadius + nameWidth + 14;
     const clientWidths = options.clients.map((id) => textWidth(this.clientName(id), TEXT) + 28);

@@ -4,6 +4,7 @@ import { epochClass } from '../../core/model/epoch-colors.js';
 import { truncate } from '../../core/model/format.js';
 import { frameEntry } from '../stage/frame.js';
 import { round, textAt, textWidth } from '../stage/text.js';
+import { entryText } from '../stage/words.js';
 import { FOOTER, TEXT } from './canvas.js';
 import { formatTime } from './describe.js';
 import { diagramTexts } from './texts.js';
@@ -51,10 +52,11 @@ export function paintFooter(canvas, steps) {
  * `3: x=7`, or `3–5` for several entries.
  *
  * @param {import('./step-graph.js').Commit} commit
+ * @param {string} tag of a language
  */
-function commitText({ first, last, slot }) {
+function commitText({ first, last, slot }, tag) {
   if (first < last) return `${first}–${last}`;
-  return slot ? `${last}: ${truncate(frameEntry(slot).text, MAX_CHIP_LETTERS)}` : String(last);
+  return slot ? `${last}: ${truncate(entryText(frameEntry(slot).text, { tag }), MAX_CHIP_LETTERS)}` : String(last);
 }
 
 /**
@@ -67,7 +69,7 @@ function paintCommit(canvas, commit) {
   const { step, last, slot } = commit;
   const { floor } = canvas;
   const x = canvas.x(step.x);
-  const text = commitText(commit);
+  const text = commitText(commit, canvas.options.tag);
   const width = round(textWidth(text, TEXT) + 6);
   // At the right edge, the chip moves left to stay in view.
   const shift = round(Math.min(0, canvas.options.width - x - width - 1));
