@@ -1,7 +1,7 @@
 // The menus of the stage, and the way to the figure by keyboard.
 
 import { expect, test } from './fixtures.js';
-import { openDocument, openPage } from './page.js';
+import { chooseInBar, openDocument, openPage } from './page.js';
 
 test('the first Tab offers to skip the header, which leads to the figure and keeps the URL', async ({ page }) => {
   await openPage(page, '?story=election&lang=de');
@@ -13,6 +13,16 @@ test('the first Tab offers to skip the header, which leads to the figure and kee
   await page.keyboard.press('Enter');
   await expect(page.locator('.stage-figure')).toBeFocused();
   expect(page.url()).toBe(url);
+});
+
+test('More leads to the languages, with a note on who has translated them', async ({ page }) => {
+  await openPage(page, '?story=election');
+  await chooseInBar(page, 'Language…');
+  const dialog = page.getByRole('dialog', { name: 'Language' });
+  await expect(dialog).toContainText('Language models made the translations');
+  await expect(dialog.getByRole('link')).toHaveAttribute('href', './docs/teaching/translating.html');
+  await dialog.getByRole('button', { name: 'Deutsch' }).click();
+  await expect(page.locator('.sentence')).toContainText('Fünf Server');
 });
 
 const server = (page, id) => page.locator('.stage').getByRole('button', { name: new RegExp(`^${id},`) });

@@ -107,9 +107,10 @@ function drawNameAndEpoch(name, epoch, r, pen) {
   const epochShapes = label('epoch', [...epochTexts(epoch, pen), ''], { y: epochY, width: 2.12 * halfChord }, pen);
   // The name moves up to make room for the epoch.
   const nameY = epochShapes.length > 0 ? -0.3 - BASELINE * small : 0;
-  const ownName = localName(name, pen.tag ?? 'en');
+  // Captions say `L1` in every language, so only a name without a number is translated.
+  const longName = /\d/.test(name) ? name : localName(name, pen.tag ?? 'en');
   return [
-    ...label('name', [ownName, shortName(ownName)], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen),
+    ...label('name', [longName, shortName(name)], { y: nameY, size: NAME_SIZE, width: 1.7 * r }, pen),
     ...epochShapes,
   ];
 }
