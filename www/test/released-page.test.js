@@ -13,9 +13,7 @@ import { addressOf, parseAddress } from '../teaching/course/exercise-html.js';
 import { currentName, readProgress, rightAnswers, saveProgress, wrongAnswers } from '../teaching/course/progress.js';
 import { Drafts } from '../teaching/lecture/drafts.js';
 import { writeLecture } from '../teaching/lecture/lecture-file.js';
-import { NEWER } from '../core/model/formats.js';
 import { PANEL_NAMES } from '../views/lab/panels/index.js';
-import { loadLanguage } from '../core/texts/languages.js';
 import { isNewerPreference, readPreference, savePreference } from '../core/widgets/preferences.js';
 import { useStorage } from './fake-storage.js';
 import { wasm } from './packages.js';
@@ -122,9 +120,4 @@ test('a link never leads to another exercise than its own', () => {
   for (const wrong of ['?kind=new-kind', '?level=4', '?seed=31', '?seed=1.5']) {
     assert.equal(parseAddress(wrong, offered), 'unknown', wrong);
   }
-});
-
-test('each refusal of a newer version exists in German', async () => {
-  const { translate } = await loadLanguage('de');
-  for (const sentence of Object.values(NEWER)) assert.match(translate(sentence), /neueren? Version/);
 });

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { fileTexts } from '../core/model/texts/files.js';
 import { Session } from '../core/session/session.js';
 import { readScenarioFile } from '../core/dialogs/files.js';
 import { decodeText } from '../core/model/decode-text.js';
@@ -71,7 +72,9 @@ test('spelling that is almost right is repaired, and a wrong word gets a suggest
 
 test('each line of a file has its own encoding', () => {
   const warnings = [];
-  const text = decodeText(Buffer.from('Caf\xc3\xa9\r\nCaf\xe9', 'latin1'), (warning) => warnings.push(warning));
+  const text = decodeText(Buffer.from('Caf\xc3\xa9\r\nCaf\xe9', 'latin1'), (line) =>
+    warnings.push(fileTexts('en').file.notUtf8({ line })),
+  );
   assert.equal(text, 'Café\nCafé');
   assert.match(warnings.join('\n'), /^Line 2: .* read as Windows-1252\. .*$/);
 });

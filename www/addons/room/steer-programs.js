@@ -4,6 +4,7 @@ import { html, nothing, render } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { decodeText } from '../../core/model/decode-text.js';
 import { formatCount } from '../../core/model/format.js';
+import { fileTexts } from '../../core/model/texts/files.js';
 import { openDialog } from '../../core/widgets/dialog.js';
 
 /** @typedef {import('./protocol.d.ts').Overview} Overview */
@@ -28,7 +29,8 @@ export const applyFiles = (actions, chosen) =>
     const guesses = [];
     const read = async (/** @type {File} */ file) => {
       const bytes = await file.arrayBuffer().catch(() => undefined);
-      const text = bytes && decodeText(bytes, (warning) => guesses.push(`“${file.name}”: ${warning}`));
+      const { notUtf8 } = fileTexts('en').file;
+      const text = bytes && decodeText(bytes, (line) => guesses.push(`“${file.name}”: ${notUtf8({ line })}`));
       if (text === undefined) throw new Error(`“${file.name}” is not a text file, so nothing was applied.`);
       return { name: file.name, text };
     };

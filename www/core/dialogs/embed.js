@@ -9,6 +9,7 @@ import { WITHOUT_MOMENT, editScenario } from '../session/edit-scenario.js';
 import { exportSvg, toPng } from '../../views/stage/export.js';
 import { pictureFile } from '../../views/stage/picture-file.js';
 import css from '../styles/picture-file.css?text';
+import { stageTexts } from '../texts/stage.js';
 import { copyText } from '../widgets/clipboard.js';
 import { openDialog } from '../widgets/dialog.js';
 import { saveFile } from '../widgets/save-file.js';
@@ -143,7 +144,7 @@ export function openEmbed(host, stage, moment, tag) {
   };
   const section = (/** @type {Way} */ way) => {
     const { name, use, text, file } = way;
-    const copy = () => copyText(text, body.querySelectorAll('textarea')[ways.indexOf(way)]);
+    const copy = () => copyText(text, body.querySelectorAll('textarea')[ways.indexOf(way)], stageTexts(tag).clipboard);
     return html`<section>
       <h3>${name}</h3>
       <p>${use}</p>

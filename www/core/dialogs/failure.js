@@ -65,7 +65,7 @@ export function renderFailure(host, app) {
   const report = formatReport(failure);
   const copy = async (/** @type {Event} */ event) => {
     const button = /** @type {HTMLButtonElement} */ (event.currentTarget);
-    button.textContent = await copyText(report, host.querySelector('textarea'));
+    button.textContent = await copyText(report, host.querySelector('textarea'), app.language.texts.clipboard);
   };
   render(
     html`<section

@@ -1,5 +1,6 @@
 // Files on the user's computer: their names, and reading one that was chosen or dropped.
 
+import { fileTexts } from '../model/texts/files.js';
 import { sizeError } from '../session/open-scenario.js';
 import { readPastedText } from '../session/share-link.js';
 import { decodeText } from '../model/decode-text.js';
@@ -43,7 +44,7 @@ export const fileName = (title, now) => `${titleAsName(title)}-${(now / 1e6).toF
 export async function readScenarioFile(wasm, file, tag = 'en') {
   const texts = failureTexts(tag).file;
   const name = texts.name({ name: file.name });
-  const error = sizeError(wasm, name, file);
+  const error = sizeError(wasm, name, file, tag);
   if (error) return { error };
   /** @type {ArrayBuffer} */
   let bytes;
@@ -54,10 +55,10 @@ export async function readScenarioFile(wasm, file, tag = 'en') {
   }
   /** @type {string | undefined} */
   let warning;
-  const text = decodeText(bytes, (sentence) => (warning = sentence));
+  const text = decodeText(bytes, (line) => (warning = fileTexts(tag).file.notUtf8({ line })));
   if (text === undefined) return { error: texts.noText({ name }) };
   // The file may contain a link.
-  const result = await readPastedText(text);
+  const result = await readPastedText(text, tag);
   return warning ? { ...result, warning } : result;
 }
 
@@ -98,6 +99,6 @@ export async function readDropped(wasm, { files, text }, tag = 'en') {
   if (files.length > 1) return { error: texts.several({ count: files.length }) };
   if (files.length === 1) return readScenarioFile(wasm, files[0], tag);
   if (text.trim() === '') return { error: texts.nothing };
-  const error = sizeError(wasm, texts.droppedText, text);
-  return error ? { error } : readPastedText(text);
+  const error = sizeError(wasm, texts.droppedText, text, tag);
+  return error ? { error } : readPastedText(text, tag);
 }

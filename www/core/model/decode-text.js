@@ -33,7 +33,7 @@ function decodeLine(line) {
 
 /**
  * @param {ArrayBuffer} buffer
- * @param {(warning: string) => void} [warn] gets a sentence if the encoding is a guess
+ * @param {(line: number) => void} [warn] gets the first line whose encoding is a guess
  * @returns {string | undefined} with `\n` at the ends of lines; undefined if the file is damaged, or no text
  */
 export function decodeText(buffer, warn) {
@@ -47,7 +47,7 @@ export function decodeText(buffer, warn) {
     const line = UTF_8.decode(bytes)
       .split('\ufffd', 1)[0]
       .split(/\r\n?|\n/).length;
-    warn?.(`Line ${line}: this line is not valid UTF-8, so it was read as Windows-1252. Save the file as UTF-8.`);
+    warn?.(line);
     text = '';
     for (let start = 0, end; start < bytes.length; start = end) {
       end = bytes.indexOf(LINE_FEED, start) + 1 || bytes.length;

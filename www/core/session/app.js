@@ -5,13 +5,16 @@
 
 import { findFreeClient, keepClientsDisconnected } from '../model/clients.js';
 import { errorMessage } from '../model/errors.js';
+import { joinSentences } from '../model/punctuation.js';
 import { findLastKey, suggestWrite } from '../model/selectors.js';
 import { ENGLISH } from '../texts/languages.js';
 import { COMMANDS } from './commands.js';
 import { InputQueue } from './input-queue.js';
 import { DONE, fromErrorText, isAccepted, messageOf } from './result.js';
+import { setSessionTag } from './session-language.js';
 import { Session } from './session.js';
 import { NO_BUGS } from './session-queries.js';
+import { sessionTexts } from './texts.js';
 import { whenReady } from './time-slice.js';
 
 /** @typedef {import('../model/types.js').NewRequest} NewRequest */
@@ -82,8 +85,6 @@ export class App {
   id = `app${(appCount += 1)}`;
   session;
   player;
-  /** The language of all that this app shows. Whoever creates the app sets it. */
-  language = ENGLISH;
   inputs = new InputQueue(() => this.session.isTravelling);
   /** What the visible view does with a command, in place of the usual. @type {CommandTable | undefined} */
   viewCommands;
@@ -113,6 +114,7 @@ export class App {
   #listeners = new Set();
   #controller = new AbortController();
   #isUpdateDue = false;
+  #language = ENGLISH;
 
   /**
    * @param {Session} session
@@ -123,6 +125,16 @@ export class App {
     this.player = player;
     session.subscribe(() => this.update());
     player.onError ??= (error) => this.setFeedback(this.defaultPlace, error);
+  }
+
+  /** The language of all that this app shows. Whoever creates the app sets it. */
+  get language() {
+    return this.#language;
+  }
+
+  set language(language) {
+    this.#language = language;
+    setSessionTag(this.session, language.tag);
   }
 
   // ------------------------------------------------------------------------------------------------ updates
@@ -185,7 +197,9 @@ export class App {
    */
   setFeedback(place, error) {
     this.#feedback.delete('caption');
-    if (error) this.#feedback.set(place, error);
+    // The session knows the kind of its last refusal only, so this cannot wait until the error is drawn.
+    const refusal = error ? this.session.refusalOf(error) : undefined;
+    if (error) this.#feedback.set(place, refusal ? this.language.translate(error, refusal) : error);
     else this.#feedback.delete(place);
     this.update();
   }
@@ -268,10 +282,13 @@ export class App {
    */
   load(load) {
     return load().catch((error) => {
-      const reason = errorMessage(error).replace(/([^.?])$/, '$1.');
+      const { tag } = this.language;
+      const texts = sessionTexts(tag);
+      const reason = errorMessage(error).replace(/\.$/, '');
+      const sentences = [texts.loadingFailed({ reason, isQuestion: reason.endsWith('?') })];
       // That is how an import or a fetch fails.
-      const advice = error instanceof TypeError ? ' Reload the page.' : '';
-      this.setFeedback(this.defaultPlace, `Loading failed: ${reason}${advice}`);
+      if (error instanceof TypeError) sentences.push(texts.reload);
+      this.setFeedback(this.defaultPlace, joinSentences(sentences, tag));
     });
   }
 
@@ -428,7 +445,7 @@ export class App {
   runAction(thing, action, place = 'caption') {
     const { label, form, operation, request, step, steps, disabledReason } = action;
     if (disabledReason) {
-      this.setFeedback(place, `${label}: not possible because ${disabledReason}.`);
+      this.setFeedback(place, sessionTexts(this.language.tag).impossible({ label, reason: disabledReason }));
     } else if (form === 'request' && thing.kind !== 'link') {
       const target = thing.kind === 'client' ? { client: thing.id } : { to: thing.id };
       this.setFeedback(place, this.writeRequest({ ...target, operation }));
@@ -491,7 +508,8 @@ export class App {
     if (result.status === 'refused') this.setFeedback(place, result.message);
     if (!isAccepted(result)) return result;
     this.#showRun({ hadFailed, isPaused });
-    this.setFeedback(this.defaultPlace, [warning, this.session.notice].filter(Boolean).join(' ') || undefined);
+    const notices = [warning, this.language.translate(this.session.notice ?? '')].flatMap((notice) => notice || []);
+    this.setFeedback(this.defaultPlace, joinSentences(notices, this.language.tag));
     return result;
   }
 

@@ -4,7 +4,8 @@
 // the session that it continues: any other one, damaged or not, first moves to another key, and one of a newer version
 // stays where that version looks for it. Storage that is full or forbidden is reported once.
 
-import { FORMATS, NEWER, isNewer } from '../model/formats.js';
+import { FORMATS, isNewer } from '../model/formats.js';
+import { fileTexts } from '../model/texts/files.js';
 import { KEY } from './saved-run.js';
 
 /** @typedef {{ name: string, text: string }} SavedBranch */
@@ -23,11 +24,6 @@ import { KEY } from './saved-run.js';
 const ASIDE = { prefix: `${KEY}.aside.`, count: 3 };
 /** For sessions that other work has replaced. @type {Backups} */
 const EARLIER = { prefix: `${KEY}.earlier.`, count: 9 };
-
-const FULL = 'Browser storage is full, so your changes will be lost when you close this page. Save the run as a file.';
-const FORBIDDEN =
-  'Browser storage is blocked, so your changes will be lost when you close this page. Save the run as a file.';
-const DAMAGED = 'Your last session is damaged and was not opened.';
 
 export class AutosaveStore {
   #openStorage;
@@ -54,16 +50,17 @@ export class AutosaveStore {
   /**
    * The last session; undefined if there is none.
    *
+   * @param {string} [tag] the language of an error
    * @returns {LoadResult | undefined}
    */
-  load() {
+  load(tag = 'en') {
     const value = this.#read(KEY);
     if (value === null) return undefined;
     const session = deserialize(value);
     if (typeof session === 'object') return { session };
-    if (session === NEWER.session) return { error: session, backupKey: KEY };
+    if (session === 'newer') return { error: fileTexts(tag).newer.session, backupKey: KEY };
     const backupKey = this.#moveToBackup(ASIDE, value);
-    return { error: `${session} It is still in this browser’s storage, under “${backupKey}”.`, backupKey };
+    return { error: fileTexts(tag).storage.damaged({ key: backupKey }), backupKey };
   }
 
   /**
@@ -99,14 +96,15 @@ export class AutosaveStore {
    * Makes this the last session.
    *
    * @param {SavedSession} session
+   * @param {string} [tag] the language of an error
    * @returns {string | undefined} an error, unless the last call returned the same one
    */
-  save(session) {
+  save(session, tag = 'en') {
     let error;
     try {
-      error = this.#replace(serialize(session));
+      error = this.#replace(serialize(session), tag);
     } catch (reason) {
-      error = isQuotaError(reason) ? FULL : FORBIDDEN;
+      error = fileTexts(tag).storage[isQuotaError(reason) ? 'full' : 'blocked'];
     }
     const isRepeated = error === this.#lastError;
     this.#lastError = error ?? '';
@@ -115,17 +113,19 @@ export class AutosaveStore {
 
   /**
    * @param {string} value
+   * @param {string} tag
    * @returns {string | undefined} an error
    */
-  #replace(value) {
+  #replace(value, tag) {
     const storage = this.#openStorage();
     const stored = storage.getItem(KEY);
     // It is there if the user has resumed an earlier session, or has worked in another tab meanwhile.
     const ownBackup = this.#backupKeys(EARLIER).find((key) => storage.getItem(key) === this.#own);
     if (stored !== null && stored !== this.#own && stored !== value) {
       const other = deserialize(stored);
-      if (other === NEWER.session) return other;
-      if (this.#moveToBackup(other === DAMAGED ? ASIDE : EARLIER, stored, ownBackup) === KEY) return FULL;
+      if (other === 'newer') return fileTexts(tag).newer.session;
+      if (this.#moveToBackup(other === 'damaged' ? ASIDE : EARLIER, stored, ownBackup) === KEY)
+        return fileTexts(tag).storage.full;
     }
     this.#write(value);
     if (ownBackup) storage.removeItem(ownBackup);
@@ -200,7 +200,7 @@ export class AutosaveStore {
    * @param {Backups} backups
    */
   #deletableKeys(backups) {
-    return this.#backupKeys(backups).filter((key) => deserialize(this.#read(key) ?? '') !== NEWER.session);
+    return this.#backupKeys(backups).filter((key) => deserialize(this.#read(key) ?? '') !== 'newer');
   }
 }
 
@@ -212,20 +212,20 @@ function serialize({ branches, current }) {
 
 /**
  * @param {string} value
- * @returns {SavedSession | string} the session, or why it cannot be read
+ * @returns {SavedSession | 'damaged' | 'newer'} the session, or why it cannot be read
  */
 function deserialize(value) {
   let content;
   try {
     content = JSON.parse(value);
   } catch {
-    return DAMAGED;
+    return 'damaged';
   }
-  if (content === null || typeof content !== 'object') return DAMAGED;
+  if (content === null || typeof content !== 'object') return 'damaged';
   const { format, sum, saved, current } = content;
-  if (isNewer('session', format)) return NEWER.session;
-  if (format !== 1 || !Array.isArray(saved) || saved.length === 0 || !saved.every(isBranch)) return DAMAGED;
-  if (!Number.isInteger(current) || sum !== checksum(saved, current)) return DAMAGED;
+  if (isNewer('session', format)) return 'newer';
+  if (format !== 1 || !Array.isArray(saved) || saved.length === 0 || !saved.every(isBranch)) return 'damaged';
+  if (!Number.isInteger(current) || sum !== checksum(saved, current)) return 'damaged';
   return { branches: saved, current: current in saved ? current : 0 };
 }
 

@@ -3,6 +3,7 @@
 // Each tab keeps its own run, whatever it is, and a reload or Back opens it again. For later visits the browser keeps
 // only runs that the user has changed, so opening and watching replace nothing. The front page offers these sessions.
 
+import { fileTexts } from '../model/texts/files.js';
 import { AutosaveStore } from './autosave-store.js';
 import { noticeOfInferredTerms } from './open-scenario.js';
 import { isAccepted, messageOf, refused } from './result.js';
@@ -88,8 +89,8 @@ export class Autosave {
    * @returns {Promise<string | undefined>} an error
    */
   async restore(isReload, isUpdate = true) {
-    const stored = this.#store.load();
-    const own = this.#tabStore.load()?.session;
+    const stored = this.#store.load(this.#app.language.tag);
+    const own = this.#tabStore.load(this.#app.language.tag)?.session;
     this.#tabStore.adopt(own);
     // Older versions kept no run for the tab, and a reload is how this one replaces them.
     const legacy = isUpdate ? stored?.session : undefined;
@@ -126,11 +127,12 @@ export class Autosave {
   async #openBranches({ branches, current }) {
     const app = this.#app;
     const { session } = app;
+    const texts = fileTexts(app.language.tag).storage;
     const shown = branches[current];
     const opened = await app.openWithResult('open', shown.text, { isPaused: true });
     if (opened.status === 'cancelled') return opened;
     if (opened.status === 'refused') {
-      return refused(`Your last session could not be opened: ${firstLine(opened.message)}`);
+      return refused(texts.sessionRefused({ reason: firstLine(opened.message) }));
     }
     const others = branches.filter((branch) => branch !== shown);
     // With its next update the stage may simulate a scene, and the session refuses changes meanwhile.
@@ -139,7 +141,7 @@ export class Autosave {
     session.renameBranch(session.view.timeline.branch, shown.name);
     const result = await Session.withResults(session).importBranches(others);
     if (result.status !== 'refused') return result;
-    return refused(`A version of your last run could not be opened: ${firstLine(result.message)}`);
+    return refused(texts.branchRefused({ reason: firstLine(result.message) }));
   }
 
   save() {
@@ -158,7 +160,7 @@ export class Autosave {
     // Time that passes here must not push aside what the user has done in another tab since.
     const mayReplaceStored = isNewEdit || (this.#isEdited && this.#store.isOwn);
     if (!mayReplaceStored) return;
-    const error = this.#store.save(saved);
+    const error = this.#store.save(saved, this.#app.language.tag);
     if (error) this.#onError(error);
   }
 

@@ -1,5 +1,7 @@
 // Turns the browser's time into the cluster's virtual time.
 
+import { sessionTexts } from './texts.js';
+
 /** Speeds are factors of real time. */
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 10;
@@ -30,11 +32,13 @@ export function nextSpeed(speed, direction) {
  * A speed in words: `1/20 real time`, `2× real time`. A bare factor would look like the pace of the stage.
  *
  * @param {number} speed
+ * @param {string} [tag] of a language
  */
-export function speedText(speed) {
+export function speedText(speed, tag = 'en') {
+  const texts = sessionTexts(tag).speed;
   const factor = Number(speed.toPrecision(2));
-  if (factor === 1) return 'real time';
-  return factor > 1 ? `${factor}× real time` : `1/${Number((1 / speed).toPrecision(2))} real time`;
+  if (factor === 1) return texts.real;
+  return factor > 1 ? texts.faster({ factor }) : texts.slower({ divisor: Number((1 / speed).toPrecision(2)) });
 }
 
 export class Clock {

@@ -6,6 +6,7 @@
 
 import { findLeader } from '../model/selectors.js';
 import { nextSpeed } from './clock.js';
+import { sessionTexts } from './texts.js';
 
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('./result.js').ErrorText} ErrorText */
@@ -15,13 +16,16 @@ import { nextSpeed } from './clock.js';
 /** @typedef {keyof typeof COMMANDS | PlainPanelName} CommandName */
 /** @typedef {Partial<Record<CommandName, Command>>} CommandTable */
 
+/** @param {App} app */
+const textsOf = ({ language }) => sessionTexts(language.tag);
+
 /**
  * @param {App} app
  * @param {(leader: string) => string[]} stepsFor
  */
 function applyToLeader(app, stepsFor) {
   const leader = findLeader(app.session.view);
-  return leader ? app.tryApply(...stepsFor(leader.id)) : 'There is no leader right now.';
+  return leader ? app.tryApply(...stepsFor(leader.id)) : textsOf(app).command.leaderless;
 }
 
 /**
@@ -36,7 +40,7 @@ function changeSpeed({ player: { clock } }, direction) {
  * @param {App} app
  * @param {PlainPanelName} panel
  */
-const showInLab = (app, panel) => (app.show(panel) ? undefined : 'This action is not available in this view.');
+const showInLab = (app, panel) => (app.show(panel) ? undefined : textsOf(app).command.unavailable);
 
 /** @satisfies {Record<string, Command>} */
 export const COMMANDS = {
@@ -47,12 +51,12 @@ export const COMMANDS = {
   // On the stage the two commands above go by scenes, while these go by events everywhere.
   'event-forward': ({ player }) => player.nextEvent(),
   'event-back': ({ player }) => player.previousEvent(),
-  'next-key-event': ({ player }) =>
-    player.travel((session) =>
-      session.travel('next_key_event', 0, 'There is no upcoming key event because the cluster is idle.'),
+  'next-key-event': (app) =>
+    app.player.travel((session) => session.travel('next_key_event', 0, textsOf(app).travel.noKeyEvent)),
+  'previous-key-event': (app) =>
+    app.player.travel((session) =>
+      session.view.steps > 0 ? session.travel('previous_key_event') : textsOf(app).travel.atStart,
     ),
-  'previous-key-event': ({ player }) =>
-    player.travel((session) => (session.view.steps > 0 ? session.travel('previous_key_event') : 'This is the start.')),
   'skip-details': ({ player }) => player.skipDetails(),
   slower: (app) => changeSpeed(app, -1),
   faster: (app) => changeSpeed(app, 1),
@@ -62,7 +66,7 @@ export const COMMANDS = {
   'select-node': (app, key) => {
     const { nodes } = app.session.view;
     const card = nodes[Number(key) - 1];
-    if (!card) return `There is no server ${key}. The cluster has only ${nodes.length}.`;
+    if (!card) return textsOf(app).command.noServer({ number: key, count: nodes.length });
     app.select({ kind: 'node', id: card.id });
     app.show('ring', { node: card.id });
     return undefined;
@@ -70,8 +74,8 @@ export const COMMANDS = {
   'crash-leader': (app) => applyToLeader(app, (id) => [`crash ${id}`]),
   'restart-leader': (app) => applyToLeader(app, (id) => [`crash ${id}`, `restart ${id}`]),
   // While a node is selected, the keys of these commands run an entry of its menu instead.
-  'crash-node': () => 'First select the server to crash by pressing 1 to 9.',
-  'pause-node': () => 'First select the server to pause by pressing 1 to 9.',
+  'crash-node': (app) => textsOf(app).command.selectToCrash,
+  'pause-node': (app) => textsOf(app).command.selectToPause,
   'spread-timers': (app) => app.tryApply('spread'),
   'align-timers': (app) => app.tryApply('align'),
   'recover-all': (app) => {
@@ -80,11 +84,11 @@ export const COMMANDS = {
       ...(links.some(({ cut }) => cut) ? ['heal'] : []),
       ...(nodes.some(({ up, paused }) => !up || paused) ? ['resume'] : []),
     ];
-    return steps.length > 0 ? app.tryApply(...steps) : 'All servers are already running and connected.';
+    return steps.length > 0 ? app.tryApply(...steps) : textsOf(app).command.healthy;
   },
 
   request: (app) => app.writeRequest(),
-  partition: (app) => (app.show('network') ? undefined : 'First select the server to isolate by pressing 1 to 9.'),
+  partition: (app) => (app.show('network') ? undefined : textsOf(app).command.selectToIsolate),
   options: (app) => showInLab(app, 'rules'),
   members: (app) => showInLab(app, 'members'),
 };

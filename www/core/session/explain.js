@@ -1,7 +1,8 @@
 // Answers "Why?" questions about the current moment of a session.
 
 import { errorMessage } from '../model/errors.js';
-import { BUSY } from './session.js';
+import { sessionTag } from './session-language.js';
+import { sessionTexts } from './texts.js';
 
 /** @typedef {import('../model/types.js').Answer} Answer */
 /**
@@ -9,6 +10,14 @@ import { BUSY } from './session.js';
  *
  * @typedef {{ script: string, branch: number, steps: number, at: number }} Origin
  */
+
+/**
+ * Why the last query of a session has returned nothing.
+ *
+ * @param {import('./session.js').Session} session
+ */
+export const queryError = (session) =>
+  new Error(session.isTravelling ? sessionTexts(sessionTag(session)).busy : errorMessage(session.lastError));
 
 /**
  * The answer as the page shows it, without the claims that are only for programs.
@@ -21,7 +30,7 @@ import { BUSY } from './session.js';
 export function explain(session, question) {
   /** @type {Answer | undefined} */
   const answer = session.query((core) => core.why(question));
-  if (!answer) throw new Error(session.isTravelling ? BUSY : errorMessage(session.lastError));
+  if (!answer) throw queryError(session);
   const { timeline, steps, now } = session.view;
   return {
     ...answer,

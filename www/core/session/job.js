@@ -2,25 +2,28 @@
 
 import { errorMessage } from '../model/errors.js';
 import { createWorker } from './create-worker.js';
+import { sessionTexts } from './texts.js';
 
 /** @typedef {import('./job-runner.js').JobCommand} JobCommand */
 /** @typedef {import('./job-runner.js').JobReport} JobReport */
 /** @typedef {Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>} JobWorker */
 
-/** @param {string | undefined} message there is none if the script of the worker has not loaded */
-function explainError(message) {
+/**
+ * @param {string | undefined} message there is none if the script of the worker has not loaded
+ * @param {string} tag
+ */
+function explainError(message, tag) {
+  const texts = sessionTexts(tag).worker;
   // Firefox before 114 takes a module for a classic script.
-  if (/import(\.meta| declarations) may only/.test(message ?? ''))
-    return 'This feature requires Firefox 114 or later, or a different browser.';
-  return message
-    ? `The background worker stopped: ${message}.`
-    : 'The background worker could not be loaded. Check your connection and worker-src in this page’s Content-Security-Policy.';
+  if (/import(\.meta| declarations) may only/.test(message ?? '')) return texts.oldFirefox;
+  return message ? texts.stopped({ reason: message }) : texts.notLoaded;
 }
 
 /** @template Status depends on the kind of job */
 export class WorkerJob {
   #createWorker;
   #onChange;
+  #tag;
   /** @type {JobWorker | undefined} */
   #worker;
   /** How many commands went to this worker, and how many of them were for previous jobs. */
@@ -38,8 +41,10 @@ export class WorkerJob {
   /**
    * @param {() => void} onChange
    * @param {() => JobWorker} [create]
+   * @param {string} [tag] the language of `error`
    */
-  constructor(onChange, create = createWorker) {
+  constructor(onChange, create = createWorker, tag = 'en') {
+    this.#tag = tag;
     this.#onChange = onChange;
     this.#createWorker = create;
   }
@@ -99,7 +104,7 @@ export class WorkerJob {
     } catch (error) {
       // For example if the element is on a page of another origin.
       this.isRunning = false;
-      this.error = `The background worker could not start: ${errorMessage(error)}`;
+      this.error = sessionTexts(this.#tag).worker.notStarted({ reason: errorMessage(error) });
     }
     this.#onChange();
   }
@@ -118,7 +123,7 @@ export class WorkerJob {
     worker.onerror = (event) => {
       if (worker !== this.#worker) return;
       this.terminate();
-      this.error = explainError(event.message);
+      this.error = explainError(event.message, this.#tag);
       this.#onChange();
     };
     return worker;

@@ -1,6 +1,8 @@
 // Opens scenario texts: as a new run, or as branches of the current run.
 
 import { errorMessage, isRefusal } from '../model/errors.js';
+import { joinSentences } from '../model/punctuation.js';
+import { fileTexts } from '../model/texts/files.js';
 import { CANCELLED, DONE, refused } from './result.js';
 
 /** @typedef {import('./result.js').Result} Result */
@@ -11,11 +13,7 @@ import { CANCELLED, DONE, refused } from './result.js';
 /** @typedef {import('./autosave-store.js').SavedBranch} SavedBranch */
 
 /** The warning for each number that `Core.replay_check` can return. */
-const NOTICES = [
-  undefined,
-  'This run differs from the saved one. Either a bug was corrected after it was saved, or its text was edited.',
-  'This run was saved by an older version, so it may replay differently.',
-];
+const NOTICES = /** @type {const} */ ([undefined, 'differs', 'older']);
 
 /**
  * Goes to the goal of a core; undefined if that was cancelled.
@@ -33,12 +31,13 @@ const NOTICES = [
  * @param {Wasm} wasm
  * @param {string} name which begins the sentence
  * @param {Blob | string} content
+ * @param {string} [tag] of a language
  * @returns {string | undefined}
  */
-export function sizeError(wasm, name, content) {
+export function sizeError(wasm, name, content, tag = 'en') {
   const megabytes = wasm.max_scenario_megabytes();
   const isTooLarge = new Blob([content]).size > megabytes * 2 ** 20;
-  return isTooLarge ? `${name} is too large: the limit for a story is ${megabytes} MB.` : undefined;
+  return isTooLarge ? fileTexts(tag).file.tooLarge({ name, megabytes }) : undefined;
 }
 
 /**
@@ -54,10 +53,12 @@ export const noticeOfInferredTerms = (core) => core.inferred_terms()?.sentence;
  * @param {Wasm} wasm
  * @param {string} text
  * @param {Travel} travel
+ * @param {string} [tag] of a language
  * @returns {Promise<OpenResult>}
  */
-export async function openScenario(wasm, text, travel) {
-  const error = sizeError(wasm, 'This text', text);
+export async function openScenario(wasm, text, travel, tag = 'en') {
+  const texts = fileTexts(tag).file;
+  const error = sizeError(wasm, texts.text, text, tag);
   if (error) return refused(error);
   /** @type {string[]} */
   const warnings = [];
@@ -68,8 +69,11 @@ export async function openScenario(wasm, text, travel) {
       core.free();
       return CANCELLED;
     }
-    const sentences = [NOTICES[core.replay_check()], ...warnings, noticeOfInferredTerms(core)];
-    const notice = sentences.join(' ').trim() || undefined;
+    const mismatch = NOTICES[core.replay_check()];
+    const sentences = [mismatch && texts[mismatch], ...warnings, noticeOfInferredTerms(core)].flatMap(
+      (each) => each || [],
+    );
+    const notice = joinSentences(sentences, tag) || undefined;
     return { status: 'opened', core, notice };
   } catch (reason) {
     if (!isRefusal(reason)) return { status: 'panicked', panic: reason };

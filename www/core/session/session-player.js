@@ -6,6 +6,8 @@
 // The page can compare protocols: then other sessions play along at the same time, and get the same steps by role.
 
 import { Clock, isDue } from './clock.js';
+import { sessionTag } from './session-language.js';
+import { sessionTexts } from './texts.js';
 import { whenReady } from './time-slice.js';
 
 /** @typedef {import('./session.js').Session} Session */
@@ -181,6 +183,10 @@ export class SessionPlayer {
     this.#pauseLeft = 0;
   }
 
+  get #texts() {
+    return sessionTexts(sessionTag(this.#session)).travel;
+  }
+
   /**
    * Pauses, and goes to the next event of all sessions.
    *
@@ -190,7 +196,7 @@ export class SessionPlayer {
     this.pause();
     const due = (/** @type {Session} */ { view }) => view.due ?? Infinity;
     const first = this.#allSessions.reduce((one, other) => (due(other) < due(one) ? other : one));
-    return this.#advanceAll(first.travel('event', 0, 'No more events.'), first);
+    return this.#advanceAll(first.travel('event', 0, this.#texts.noEvent), first);
   }
 
   /**
@@ -203,7 +209,7 @@ export class SessionPlayer {
     const last = this.#allSessions.reduce((one, other) =>
       other.view.timeline.since > one.view.timeline.since ? other : one,
     );
-    if (last.view.steps === 0) return 'This is the start.';
+    if (last.view.steps === 0) return this.#texts.atStart;
     return whenReady(last.seekStep(last.view.steps - 1), (error) => {
       this.clock.now = last.view.now;
       for (const session of this.#allSessions) if (session !== last) session.seekTime(this.clock.now);
@@ -217,7 +223,7 @@ export class SessionPlayer {
    * @returns {ErrorText | Promise<ErrorText>}
    */
   skipDetails() {
-    const error = this.#session.travel('story', 0, 'Nothing new happens: the cluster is idle.');
+    const error = this.#session.travel('story', 0, this.#texts.idle);
     return this.#advanceAll(error, this.#session);
   }
 

@@ -15,8 +15,10 @@ import { recordViews, runToGoal } from './long-run.js';
 import { importBranches, openScenario } from './open-scenario.js';
 import { CANCELLED, DONE, NO_SUCH_MOMENT, STOPPED, messageOf, refused, toErrorText } from './result.js';
 import { RunCopy } from './run-copy.js';
+import { sessionTag } from './session-language.js';
 import { NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
 import { StepLog } from './step-log.js';
+import { sessionTexts } from './texts.js';
 import { runSlice, whenReady } from './time-slice.js';
 
 /** @typedef {import('./wasm.js').Wasm} Wasm */
@@ -45,7 +47,6 @@ import { runSlice, whenReady } from './time-slice.js';
 
 /** Most travels end in the first slice of this length, in milliseconds. Longer ones show their progress. */
 const FIRST_SLICE = 25;
-export const BUSY = 'Wait until the simulation is done, or cancel it.';
 
 /**
  * The simulation counts whole microseconds from 0, while the clock and the timeline compute with fractions.
@@ -206,7 +207,7 @@ export class Session extends SessionQueries {
    */
   async #open(text) {
     if (!(await this.#isLastRequest(loadFormerSentences(text)))) return CANCELLED;
-    const opened = await openScenario(this.wasm, text, (core) => this.#runToGoal(core));
+    const opened = await openScenario(this.wasm, text, (core) => this.#runToGoal(core), sessionTag(this));
     switch (opened.status) {
       case 'opened':
         this.#replaceCore(opened.core, undefined, opened.notice);
@@ -595,7 +596,7 @@ export class Session extends SessionQueries {
    */
   #call(call) {
     if (this.failure || !this.#core) return STOPPED;
-    if (this.isTravelling) return refused(BUSY);
+    if (this.isTravelling) return refused(sessionTexts(sessionTag(this)).busy);
     try {
       return { status: 'done', value: call(this.#core) };
     } catch (error) {

@@ -5,23 +5,14 @@
 // The text is compressed with zlib, whose checksum detects a damaged link, and written as base64url. Anybody can write
 // a link, so each problem becomes an error message, and unpacking stops at the size limit.
 
+import { fileTexts } from '../model/texts/files.js';
+
 /** The largest text in a link, in bytes. Anybody can send one, and a larger text could block the page. */
 export const MAX_BYTES = 400_000;
 /** The version that this page writes, and the newest that it reads. */
 const FORMAT = 1;
 /** Data is unpacked in pieces of this size, because a browser finishes a piece before it can stop. */
 const PIECE_SIZE = 1024;
-
-const DAMAGED = 'This link is damaged. Copy it again, or ask for the story as a file.';
-const NOT_A_SCENARIO = 'This link does not contain a run. Links to a run include “#v1.”.';
-const TOO_LARGE = 'This link is too large: the limit is 400 kB of text.';
-const NEWER =
-  'This link was created by a newer version of this app. Close the app’s other tabs and reload, or ask for the story as a file.';
-const CANNOT_READ =
-  'This browser is too old to open this link. You need at least Safari 16.4 or Firefox 113. Ask for the story as a file.';
-const CANNOT_WRITE =
-  'This browser is too old to create a link. You need at least Safari 16.4 or Firefox 113. Save the story as a file instead.';
-const TOO_LONG = 'This run is too long for a link: the limit is 400 kB of text.';
 
 /**
  * @typedef {({ text: string, error?: undefined } | { error: string, text?: undefined }) & { warning?: string }}
@@ -32,13 +23,15 @@ const TOO_LONG = 'This run is too long for a link: the limit is 400 kB of text.'
  * The fragment of a link, with its `#`.
  *
  * @param {string} text
+ * @param {string} [tag] of a language
  * @returns {Promise<string>}
  * @throws {Error} if no link is possible
  */
-export async function encodeLink(text) {
-  if (typeof CompressionStream === 'undefined') throw new Error(CANNOT_WRITE);
+export async function encodeLink(text, tag = 'en') {
+  const texts = fileTexts(tag).link;
+  if (typeof CompressionStream === 'undefined') throw new Error(texts.cannotWrite);
   const bytes = new TextEncoder().encode(text);
-  if (bytes.length > MAX_BYTES) throw new Error(TOO_LONG);
+  if (bytes.length > MAX_BYTES) throw new Error(texts.tooLong);
   const packed = await pipe(new CompressionStream('deflate'), bytes, Infinity);
   return `#v${FORMAT}.${toBase64Url(packed)}`;
 }
@@ -47,39 +40,43 @@ export async function encodeLink(text) {
  * The text in the fragment of a link.
  *
  * @param {string} fragment with its `#`
+ * @param {string} [tag] of a language
  * @returns {Promise<TextOrError | undefined>} undefined for other fragments
  */
-export async function decodeLink(fragment) {
+export async function decodeLink(fragment, tag = 'en') {
+  const texts = fileTexts(tag).link;
   const format = /^#v(\d+)/.exec(fragment)?.[1];
   if (format === undefined) return undefined;
-  if (Number(format) > FORMAT) return { error: NEWER };
+  if (Number(format) > FORMAT) return { error: texts.newer };
   // Compression makes no text much longer.
-  if (fragment.length > 2 * MAX_BYTES) return { error: TOO_LARGE };
+  if (fragment.length > 2 * MAX_BYTES) return { error: texts.tooLarge };
   // Programs may add a full stop, a bracket or a quotation mark after the link.
   const [, letters] = /^#v1\.([\w-]+)/.exec(fragment) ?? [];
-  if (!letters) return { error: DAMAGED };
-  if (typeof DecompressionStream === 'undefined') return { error: CANNOT_READ };
-  let result = await unpack(letters);
+  if (!letters) return { error: texts.damaged };
+  if (typeof DecompressionStream === 'undefined') return { error: texts.cannotRead };
+  let result = await unpack(letters, tag);
   // "_" and "-" may be marks around the link, `_link_`, or part of its checksum, which has at most six letters.
   const start = /^.*[^_-]/.exec(letters)?.[0].length ?? 0;
-  for (let end = start; result.error === DAMAGED && end < letters.length && end <= start + 6; end += 1) {
-    result = await unpack(letters.slice(0, end));
+  for (let end = start; result.error === texts.damaged && end < letters.length && end <= start + 6; end += 1) {
+    result = await unpack(letters.slice(0, end), tag);
   }
   return result;
 }
 
 /**
  * @param {string} letters
+ * @param {string} tag
  * @returns {Promise<TextOrError>}
  */
-async function unpack(letters) {
+async function unpack(letters, tag) {
+  const texts = fileTexts(tag).link;
   const packed = fromBase64Url(letters);
-  if (!packed) return { error: DAMAGED };
+  if (!packed) return { error: texts.damaged };
   try {
     const bytes = await pipe(new DecompressionStream('deflate'), packed, MAX_BYTES);
     return { text: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes) };
   } catch (error) {
-    return { error: error instanceof RangeError ? TOO_LARGE : DAMAGED };
+    return { error: error instanceof RangeError ? texts.tooLarge : texts.damaged };
   }
 }
 
@@ -87,19 +84,21 @@ async function unpack(letters) {
  * The scenario in a text that the user pasted or dropped: a link, or the scenario itself.
  *
  * @param {string} pasted
+ * @param {string} [tag] of a language
  * @returns {Promise<TextOrError>}
  */
-export async function readPastedText(pasted) {
+export async function readPastedText(pasted, tag = 'en') {
   // Links often stand in brackets or quotation marks.
   const trimmed = pasted.trim().replace(/^[<("“'‘[*_]+/, '');
   const isUrl = /^(https?|file):\/\//i.test(trimmed);
   // A scenario may start with a comment such as `#v1. first try`. But it also has a line with "=".
   const isFragment = /^#v\d+\./.test(trimmed) && !(trimmed.includes('\n') && trimmed.includes('='));
   if (!isUrl && !isFragment) return { text: pasted };
+  const texts = fileTexts(tag).link;
   const [fragment = ''] = /#[^]*$/.exec(trimmed) ?? [];
   // Mail programs break links into lines. But a text may also follow after a space.
-  const whole = (await decodeLink(fragment.replace(/\s+/g, ''))) ?? { error: NOT_A_SCENARIO };
-  return whole.error === DAMAGED ? ((await decodeLink(fragment.split(/\s/)[0])) ?? whole) : whole;
+  const whole = (await decodeLink(fragment.replace(/\s+/g, ''), tag)) ?? { error: texts.withoutRun };
+  return whole.error === texts.damaged ? ((await decodeLink(fragment.split(/\s/)[0], tag)) ?? whole) : whole;
 }
 
 /**

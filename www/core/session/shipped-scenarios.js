@@ -1,13 +1,17 @@
 // Fetches the shipped scenarios. They lie next to the entry points.
 
 import { errorMessage } from '../model/errors.js';
+import { fileTexts } from '../model/texts/files.js';
 import { loadWasm } from './wasm.js';
 
-/** @param {string} name */
-export async function fetchShipped(name) {
+/**
+ * @param {string} name
+ * @param {string} [tag] of a language
+ */
+export async function fetchShipped(name, tag = 'en') {
   const response = await fetch(new URL(`./scenarios/${name}`, import.meta.url));
   if (!response.ok)
-    throw new Error(`the request for ${name} failed (HTTP ${response.status})`, { cause: response.status });
+    throw new Error(fileTexts(tag).fetch.failed({ name, status: response.status }), { cause: response.status });
   return response;
 }
 
@@ -15,14 +19,15 @@ export async function fetchShipped(name) {
  * The text of a shipped scenario.
  *
  * @param {string} name
+ * @param {string} [tag] of a language
  * @returns {Promise<string>}
  */
-export async function fetchScenario(name) {
+export async function fetchScenario(name, tag = 'en') {
   try {
-    return await (await fetchShipped(`${name}.toml`)).text();
+    return await (await fetchShipped(`${name}.toml`, tag)).text();
   } catch (error) {
     const isMissing = error instanceof Error && error.cause === 404;
-    const reason = isMissing ? `there is no story named “${name}”` : errorMessage(error);
+    const reason = isMissing ? fileTexts(tag).fetch.unknown({ name }) : errorMessage(error);
     throw new Error(reason + (await suggestScenario(name)), { cause: error });
   }
 }

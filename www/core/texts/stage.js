@@ -26,6 +26,22 @@ export const stageTexts = defineMessages('stage', {
   tryHint: 'Crash servers, cut the network, write values',
   /** An opening and a closing quotation mark, one character each. */
   quotes: '“”',
+  dialog: {
+    close: 'Close',
+    closeHint: 'Close (Esc)',
+  },
+  /** The only entry in the menu of something that has gone, and why it is disabled. */
+  emptyMenu: {
+    label: 'No actions',
+    reason: 'it no longer exists',
+  },
+  /** The second is for a browser that forbids copying. */
+  clipboard: {
+    copied: 'Copied.',
+    selected: 'Selected: copy it now.',
+  },
+  drop: 'Drop a story, a history or a test run to open it',
+  blackScreen: 'Black screen. Press the same key again.',
   /** Why the consequences of an action have stopped. */
   time: {
     run: 'Let time run',

@@ -1,3 +1,4 @@
+/** For the pages that stay in English, and load no catalog. */
 const ENGLISH = { copied: 'Copied.', selected: 'Selected: copy it now.' };
 
 /**

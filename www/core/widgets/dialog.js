@@ -1,6 +1,8 @@
 // A modal dialog with a title and a close button. Esc and a click on the backdrop close it, too.
 
 import { html, render } from 'lit-html';
+import { stageTexts } from '../texts/stage.js';
+import { languageAt } from './element-language.js';
 import { icon } from './icons.js';
 
 /** @param {HTMLElement} body what `openDialog` has returned */
@@ -46,6 +48,7 @@ export function openDialog(host, title, name, onClose) {
   };
   // Selecting text may begin inside and end outside. That must not close the dialog.
   let beganOutside = false;
+  const texts = stageTexts(languageAt(host)).dialog;
   const close = () => container.querySelector('dialog')?.close();
   render(
     html`<dialog
@@ -60,7 +63,7 @@ export function openDialog(host, title, name, onClose) {
     >
       <div class="title">
         <h2 id="${name}-dialog-title">${title}</h2>
-        <button type="button" class="icon-button" aria-label="Close" title="Close (Esc)" @click=${close}>
+        <button type="button" class="icon-button" aria-label=${texts.close} title=${texts.closeHint} @click=${close}>
           ${icon('close')}
         </button>
       </div>

@@ -2,6 +2,8 @@
 //
 // Things that are dragged within the page are ignored, and texts that are dragged into a field.
 
+import { stageTexts } from '../texts/stage.js';
+
 /** @typedef {{ files: File[], text: string }} Dropped */
 
 /**
@@ -13,7 +15,7 @@ const HIDE_AFTER = 1000;
  * @param {(dropped: Dropped) => void} onDrop
  * @param {string} [invitation]
  */
-export function listenToDrops(onDrop, invitation = 'Drop a story, a history or a test run to open it') {
+export function listenToDrops(onDrop, invitation = stageTexts(document.documentElement.lang).drop) {
   const overlay = document.createElement('p');
   overlay.className = 'drop-overlay';
   overlay.textContent = invitation;

@@ -4,6 +4,7 @@
 // which the next action clears.
 
 import { html, nothing, render } from 'lit-html';
+import { joinSentences } from '../model/punctuation.js';
 import { onMissingTranslation } from '../texts/catalogs.js';
 import { pageTexts } from '../texts/page.js';
 
@@ -22,11 +23,12 @@ export function showLoadError(part) {
   if (reported.has(part)) return;
   reported.add(part);
   const container = (host ??= document.body.appendChild(document.createElement('div')));
-  const words = pageTexts(document.documentElement.lang).notLoaded;
+  const tag = document.documentElement.lang;
+  const words = pageTexts(tag).notLoaded;
   const sentences = [...reported].map((each) => words[each]);
   render(
     html`<section class="failure load-error">
-      <p role="alert">${sentences.join(' ')} ${words.remedy}</p>
+      <p role="alert">${joinSentences([...sentences, words.remedy], tag)}</p>
       <button type="button" class="primary" @click=${() => location.reload()}>${words.reload}</button>
       <button type="button" @click=${() => render(nothing, container)}>${words.close}</button>
     </section>`,

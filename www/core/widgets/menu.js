@@ -1,5 +1,7 @@
 // A popup menu. Arrow keys, Home and End move in it, Esc and a click elsewhere close it. At most one menu is open.
 
+import { stageTexts } from '../texts/stage.js';
+import { languageAt } from './element-language.js';
 import { focusedElement, rememberFocus } from './focus.js';
 import { isElement, windowOf } from './any-window.js';
 import { placeMenu } from './menu-place.js';
@@ -27,7 +29,7 @@ export function openMenu(host, at, title, actions, facts = '') {
   closeMenu();
   const { promise, resolve } = promiseWithResolver();
   const restoreFocus = rememberFocus();
-  const { menu, items } = createMenu(title, facts, actions);
+  const { menu, items } = createMenu(title, facts, actions, languageAt(host));
 
   const controller = new AbortController();
   const { signal } = controller;
@@ -75,8 +77,9 @@ export function openMenu(host, at, title, actions, facts = '') {
  * @param {string} title
  * @param {string} facts
  * @param {readonly Action[]} actions
+ * @param {string} tag
  */
-function createMenu(title, facts, actions) {
+function createMenu(title, facts, actions, tag) {
   const menu = createElement('div', { class: 'menu', role: 'menu', 'aria-label': title, tabindex: '0' });
   menu.append(createElement('div', { class: 'menu-title', role: 'presentation' }, title));
   if (facts) {
@@ -90,7 +93,8 @@ function createMenu(title, facts, actions) {
     menu.append(item);
     items.push(item);
   }
-  if (items.length === 0) menu.append(createItem({ label: 'No actions', disabledReason: 'it no longer exists' }));
+  const { label, reason } = stageTexts(tag).emptyMenu;
+  if (items.length === 0) menu.append(createItem({ label, disabledReason: reason }));
   return { menu, items };
 }
 

@@ -1,5 +1,7 @@
 // For a projector: a black screen, the full screen, and controls that recede.
 
+import { stageTexts } from '../texts/stage.js';
+
 /** In milliseconds. */
 const IDLE_AFTER = 3000;
 
@@ -17,7 +19,7 @@ export function toggleBlackScreen(onClick = toggleBlackScreen) {
   const screen = document.createElement('div');
   screen.className = 'black-screen';
   screen.setAttribute('role', 'status');
-  screen.textContent = 'Black screen. Press the same key again.';
+  screen.textContent = stageTexts(document.documentElement.lang).blackScreen;
   screen.addEventListener('click', () => onClick());
   document.body.append(screen);
 }

@@ -4,8 +4,11 @@
 // { raftPlayground: 'goTo', arguments: [3] }. The frame sends the events of the element in the same form, and the
 // height that fits its width: { raftPlayground: 'height', detail: 450 }.
 
-import { NEWER, isNewer } from '../../core/model/formats.js';
+import { isNewer } from '../../core/model/formats.js';
 import './raft-playground.js';
+
+/** In English, because the language is among the options that this version may misunderstand. */
+const NEWER_LINK = 'This link was created by a newer version of this app, so update the app to open it.';
 
 /** What the page around the frame may call. */
 const METHODS = ['play', 'pause', 'step', 'goTo', 'ask', 'open'];
@@ -18,7 +21,7 @@ for (const [name, value] of query) {
 Object.assign(document.body.style, { margin: '0' });
 Object.assign(figure.style, { height: '100vh', margin: '0' });
 if (!isNewer('link', query.get('format'))) document.body.append(figure);
-else document.body.append(NEWER.link);
+else document.body.append(NEWER_LINK);
 
 /**
  * @param {string} event

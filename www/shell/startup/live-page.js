@@ -63,7 +63,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
   const query = new URLSearchParams(location.search);
   // Break it opens the run of its bug by itself.
   if (document.documentElement.dataset.view === 'break') query.delete('bug');
-  const options = parseOptions((name) => query.get(name), wasm, []);
+  const options = parseOptions((name) => query.get(name), wasm, [], [], stage.language.tag);
   const session = new Session(wasm, options.settings);
   const player = new SessionPlayer(session, !prefersStillness());
   player.clock.speed = options.speed;

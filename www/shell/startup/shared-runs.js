@@ -39,7 +39,7 @@ export class SharedRuns {
   async openLink() {
     if (!location.hash.startsWith('#v')) return false;
     const { decodeLink } = await import('../../core/session/share-link.js').then(withTexts);
-    const result = await decodeLink(location.hash);
+    const result = await decodeLink(location.hash, this.#app.language.tag);
     if (!result) return false;
     if (result.error) this.#unreadAt = this.#app.session.runId;
     await this.#open(result);

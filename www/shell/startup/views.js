@@ -1,8 +1,9 @@
 // The three views of a run: the stage for everybody, the Lab with all instruments, and Break it.
 
+import { fileTexts } from '../../core/model/texts/files.js';
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { hasTypedLogs } from '../../core/session/typed-logs.js';
-import { NEWER, isNewer } from '../../core/model/formats.js';
+import { isNewer } from '../../core/model/formats.js';
 import { localVocabulary } from '../../core/model/vocabulary.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { frontPageRun } from '../front-page/run.js';
@@ -153,8 +154,8 @@ export class Views {
     const view = this.#query.get('view');
     await this.#openAddress(isFresh);
     if (this.#hasRunLink) await this.#pauseSharedRun();
-    if (isNewerLink) this.#refuse(NEWER.link);
-    else if (SETTINGS.some(isNewerPreference)) this.#refuse(NEWER.preference);
+    if (isNewerLink) this.#refuse(fileTexts(this.#app.language.tag).newer.link);
+    else if (SETTINGS.some(isNewerPreference)) this.#refuse(fileTexts(this.#app.language.tag).newer.preference);
     else if (view && !VIEWS.includes(view)) this.#refuse(this.#texts.unknownView({ view, views: VIEWS.join(', ') }));
   }
 
@@ -222,7 +223,7 @@ export class Views {
 
   /** @param {string} name */
   async #openStory(name) {
-    const text = await fetchScenario(name);
+    const text = await fetchScenario(name, this.#app.language.tag);
     if (!(await this.#app.open('open', text, { isPaused: true }))) {
       if (this.#app.feedback('open')) this.#refuse(this.#app.feedback('open'));
       return;
@@ -242,7 +243,8 @@ export class Views {
     ]);
     await this.#show('stage');
     const file = text ?? (name ? await fetchLecture(name) : undefined);
-    if (isNewerLecture(file, this.#app.session.wasm)) return this.#refuse(NEWER.lecture);
+    if (isNewerLecture(file, this.#app.session.wasm))
+      return this.#refuse(fileTexts(this.#app.language.tag).newer.lecture);
     this.#frontPage?.close();
     const source = { name, text: file, warning, presenter, projector };
     this.#lecture = await openLecture(this.#app, this.#stage, this.#page, source);

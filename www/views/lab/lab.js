@@ -21,7 +21,7 @@ export async function openLab(app, page, visit) {
   const { session } = app;
   const query = new URLSearchParams(location.search);
   const read = (/** @type {string} */ name) => query.get(name);
-  const { panels, compared, errors } = parseOptions(read, session.wasm, PANEL_NAMES, DEFAULT_PANELS);
+  const { panels, compared, errors } = parseOptions(read, session.wasm, PANEL_NAMES, DEFAULT_PANELS, app.language.tag);
   const [main, menuHost] = ['main', '.menus'].map((name) => /** @type {HTMLElement} */ (document.querySelector(name)));
   const lab = new LabView(main, app, { panels, areNamed: (read('panels') ?? 'all') !== 'all', menuHost, page });
   lab.choosePicture(pictureOf(location, visit));

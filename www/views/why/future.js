@@ -7,9 +7,10 @@ import { errorMessage } from '../../core/model/errors.js';
 import { truncate } from '../../core/model/format.js';
 import { reword } from '../../core/model/names.js';
 import { displayName } from '../../core/model/selectors.js';
+import { queryError } from '../../core/session/explain.js';
 import { runToGoal } from '../../core/session/long-run.js';
 import { CANCELLED, DONE, fromErrorText, isAccepted, refused } from '../../core/session/result.js';
-import { BUSY, Session } from '../../core/session/session.js';
+import { Session } from '../../core/session/session.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { pauseStageAt } from '../story/pause-at.js';
@@ -282,7 +283,7 @@ export class Future {
     const { session } = this.#app;
     /** @type {string | undefined} */
     const text = session.query((core) => core.experiment_text(script));
-    if (text === undefined) throw new Error(session.isTravelling ? BUSY : errorMessage(session.lastError));
+    if (text === undefined) throw queryError(session);
     const copy = session.wasm.Playground.open_text(text, () => {});
     await runToGoal(copy);
     this.#moments = await findMoments(copy, this.start);

@@ -35,4 +35,10 @@ export function sceneLink({ story, scene, event }) {
  * @param {ShippedScene} [shipped] its scene, if a link can name it
  */
 export const linkTo = async ({ player }, shipped) =>
-  shipped ? sceneLink(shipped) : runPage() + (await encodeLink(player.readNow((session) => session.script())));
+  shipped
+    ? sceneLink(shipped)
+    : runPage() +
+      (await encodeLink(
+        player.readNow((session) => session.script()),
+        document.documentElement.lang,
+      ));

@@ -31,7 +31,12 @@ export async function shortLink(page, session) {
     // A line that waits lets time pass, whatever it does then.
     const kept = lines.filter(({ kind, wait }) => wait !== undefined || !spare.includes(kind));
     const script = kept.map(({ text }) => text).join('\n');
-    link = page + (await encodeLink(editScenario(session.wasm, saved, { story: undefined, script })));
+    link =
+      page +
+      (await encodeLink(
+        editScenario(session.wasm, saved, { story: undefined, script }),
+        document.documentElement.lang,
+      ));
     if (link.length <= MAX_LENGTH) break;
   }
   return link;

@@ -79,7 +79,7 @@ class SharedMoment {
 
   async makeLink() {
     try {
-      this.#link = runPage() + (await encodeLink(this.#script));
+      this.#link = runPage() + (await encodeLink(this.#script, this.#app.language.tag));
     } catch (error) {
       this.#linkError = errorMessage(error);
     }
@@ -97,9 +97,17 @@ class SharedMoment {
       draw();
     };
     const copyLink = async () => {
-      if (this.#link !== '') finish('link', await copyText(this.#link, body.querySelector('[name="link"]')));
+      if (this.#link !== '')
+        finish(
+          'link',
+          await copyText(this.#link, body.querySelector('[name="link"]'), this.#app.language.texts.clipboard),
+        );
     };
-    const copyScript = async () => finish('text', await copyText(this.#script, body.querySelector('[name="script"]')));
+    const copyScript = async () =>
+      finish(
+        'text',
+        await copyText(this.#script, body.querySelector('[name="script"]'), this.#app.language.texts.clipboard),
+      );
     const save = () => {
       saveFile(this.#fileName, this.#script);
       finish('text', texts.file.saved({ file: this.#fileName }));
@@ -196,7 +204,7 @@ function openForm(app, body, draw, showsDraft) {
   const submit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     if (draft.trim() === '') fail(texts.empty);
-    else open(await readPastedText(draft));
+    else open(await readPastedText(draft, tag));
   };
   const check = (/** @type {import('../../../core/session/panels.js').CheckRequest} */ request) => {
     closeDialog(body);

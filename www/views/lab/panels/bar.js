@@ -113,7 +113,7 @@ export class Bar {
           next: () => app.run('next-event'),
           speed: {
             value: clock.speed,
-            choices: speeds.map((speed) => [speed, speedText(speed)]),
+            choices: speeds.map((speed) => [speed, speedText(speed, this.#app.language.tag)]),
             choose: (speed) => {
               clock.speed = speed;
               app.update();

@@ -55,7 +55,7 @@ export class HistoryPanel {
   #host;
   #app;
   /** @type {WorkerJob<LinearizabilityReport>} */
-  #job = new WorkerJob(() => this.#handleReport());
+  #job;
   /**
    * The last report and the branch that it is about.
    *
@@ -82,6 +82,7 @@ export class HistoryPanel {
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
+    this.#job = new WorkerJob(() => this.#handleReport(), undefined, app.language.tag);
     app.signal.addEventListener('abort', () => this.#job.terminate());
   }
 
