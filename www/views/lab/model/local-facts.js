@@ -26,7 +26,7 @@ export function fieldValue({ name, value }, protocol, tag) {
 }
 
 /**
- * Why a guarantee is not checked, or not promised. These sentences are constants without a name, so each is its own key.
+ * Why a guarantee is not checked, or not promised. These are constants without a name, so each is its own key.
  *
  * @param {string} english
  * @param {string} tag

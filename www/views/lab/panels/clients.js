@@ -16,6 +16,9 @@ import { describeStore } from './store.js';
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').ClientCard} ClientCard */
 
+/** @type {(value: string, label: string) => unknown} */
+const option = (value, label) => html`<option value=${value}>${label}</option>`;
+
 export class ClientsPanel {
   #host;
   #app;
@@ -115,11 +118,11 @@ export class ClientsPanel {
         />
         <select name="client" aria-label=${texts.client}>
           <option value="">${texts.anyClient}</option>
-          ${view.clients.map(({ id }) => html`<option value=${id}>${localName(id, tag)}</option>`)}
+          ${view.clients.map(({ id }) => option(id, localName(id, tag)))}
         </select>
         <select name="to" aria-label=${texts.server}>
           <option value="">${texts.toLeader}</option>
-          ${targets.map(({ id, name }) => html`<option value=${id}>${texts.to({ name: localName(name, tag) })}</option>`)}
+          ${targets.map(({ id, name }) => option(id, texts.to({ name: localName(name, tag) })))}
         </select>
       </div>
       <p class="note" id="${this.#app.id}-request-forms">${texts.forms}</p>
@@ -127,7 +130,7 @@ export class ClientsPanel {
         <button type="submit" class="primary">${texts.send}</button>
         <select name="by" aria-label=${texts.reads} ?hidden=${!isRead || vocabulary.reads.length === 0}>
           <option value="">${texts.byDefault}</option>
-          ${vocabulary.reads.map((method) => html`<option value=${method}>${texts.by({ method: choiceName(method, tag) })}</option>`)}
+          ${vocabulary.reads.map((method) => option(method, texts.by({ method: choiceName(method, tag) })))}
         </select>
         <button type="button" role="switch" class="switch" aria-checked=${view.traffic} @click=${toggleTraffic}>
           ${texts.traffic}

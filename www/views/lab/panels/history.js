@@ -174,14 +174,15 @@ export class HistoryPanel {
   #template(report) {
     const shown = this.#shownKey(report);
     if (!shown) return html`<p class="muted">${this.#texts.none}</p>`;
-    const isRefused = shown.verdict === 'not_linearizable';
+    const reason = shown.verdict === 'not_linearizable' && report.not_guaranteed_because;
+    const excuse = reason && this.#texts.allowed({ reason: checkNote(reason, this.#tag) });
     return html`<div class="row key-buttons" role="group" aria-label=${this.#texts.keys}>
         <span class="muted">${this.#texts.key}</span>
         ${report.keys.map((keyReport) => this.#keyButton(keyReport, keyReport === shown))}
       </div>
       <p class="verdict ${shown.verdict}" role="status">
         <strong>${withCode(describeVerdict(shown, this.#tag))}</strong>
-        ${isRefused && report.not_guaranteed_because ? html`<span class="muted">${this.#texts.allowed({ reason: checkNote(report.not_guaranteed_because, this.#tag) })}</span>` : nothing}
+        ${excuse ? html`<span class="muted">${excuse}</span>` : nothing}
       </p>
       ${this.#chartTemplate(report, shown)} ${this.#requestTemplate(report, shown)}`;
   }

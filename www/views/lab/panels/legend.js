@@ -55,6 +55,9 @@ export function drawLegend(host, app) {
       <dt>${term}</dt>
       <dd>${meaning}</dd>
     </div>`;
+  const messages = vocabulary.messages.map((kind) =>
+    entry(html`${messagePicture(kind, tag)} ${kind.label}`, withDiscs(kind.sentence)),
+  );
   render(
     html`<dl class="legend-basics">${basics.map((item) => entry([legendPicture(item), item.name], item.meaning))}</dl>
       <details>
@@ -67,9 +70,7 @@ export function drawLegend(host, app) {
       </details>
       <details>
         <summary>${texts.messages}</summary>
-        <dl class="legend-figures">
-          ${vocabulary.messages.map((kind) => entry(html`${messagePicture(kind, tag)} ${kind.label}`, withDiscs(kind.sentence)))}
-        </dl>
+        <dl class="legend-figures">${messages}</dl>
       </details>
       <details>
         <summary>${texts.inLab}</summary>

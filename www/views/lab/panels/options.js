@@ -141,8 +141,9 @@ export class OptionsPanel {
       this.#group = group;
       this.render();
     };
+    const dot = html`<span class="changed" title=${this.#texts.changed}> •</span>`;
     return html`<button type="button" aria-pressed=${group === this.#group} @click=${choose}>
-      ${this.#groupName(group)}${isChanged ? html`<span class="changed" title=${this.#texts.changed}> •</span>` : nothing}
+      ${this.#groupName(group)}${isChanged ? dot : nothing}
     </button>`;
   }
 
@@ -184,6 +185,7 @@ export class OptionsPanel {
     const error = this.#invalidOption === name ? feedbackAt(this.#app, 'options') : '';
     const texts = this.#texts;
     const readable = (/** @type {string} */ word) => readableValue(word, this.#tag);
+    const exceptions = nodeValues && texts.different({ values: nodeValues.replace(/\w+/g, readable) });
     const reset = html`<button
       type="button"
       class="link"
@@ -196,7 +198,7 @@ export class OptionsPanel {
       ${this.#control(option, descriptionId)}
       <p class="note" id=${descriptionId}>
         ${sentence} <cite>${section}</cite> ${value === defaultValue ? nothing : reset}
-        ${nodeValues ? html`<strong>${texts.different({ values: nodeValues.replace(/\w+/g, readable) })}</strong>` : nothing}
+        ${exceptions ? html`<strong>${exceptions}</strong>` : nothing}
       </p>
       <p class="error" role="alert">${withCode(error)}</p>
     </div>`;
@@ -222,10 +224,12 @@ export class OptionsPanel {
     }
     const change = (/** @type {Event} */ event) => this.#set(option, valueOf(event));
     if (typeof kind !== 'string') {
+      const choice = (/** @type {string} */ word) =>
+        html`<option value=${word} ?selected=${word === value}>${choiceName(word, this.#tag)}</option>`;
       return html`<label
         >${label}
         <select aria-describedby=${descriptionId} .value=${live(value)} @change=${change}>
-          ${kind.word.map((word) => html`<option value=${word} ?selected=${word === value}>${choiceName(word, this.#tag)}</option>`)}
+          ${kind.word.map(choice)}
         </select></label
       >`;
     }

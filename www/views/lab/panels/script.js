@@ -109,7 +109,8 @@ function linesTemplate(lines, position, tag) {
       <code>${line}</code>
     </li>`;
   });
-  return html`${isLong ? html`<p class="muted">${texts.excerpt({ first: first + 1, last: first + shown.length })}</p>` : nothing}
+  const excerpt = texts.excerpt({ first: first + 1, last: first + shown.length });
+  return html`${isLong ? html`<p class="muted">${excerpt}</p>` : nothing}
     <ol class="script scroll" tabindex="0" aria-label=${texts.label} start=${first + 1}>
       ${items}
     </ol>`;

@@ -436,6 +436,7 @@ function answerText({ running, last, queued }, tag) {
 function messageFigure(message, mark, { view, vocabulary, selected, tag }) {
   const thing = /** @type {Thing} */ ({ kind: 'message', id: message.id });
   const isLost = message.lost !== undefined;
+  const text = () => commandLabel(message.content) ?? rewordValue(labelText(message.label, tag, message.content));
   // An entry keeps the color that it has in the logs. A batch has only one box here, which stands for its last entry.
   const lastRun = view.carried_slots?.find((carried) => carried.message === message.id)?.runs.at(-1);
   const classes = [
@@ -452,12 +453,7 @@ function messageFigure(message, mark, { view, vocabulary, selected, tag }) {
     label: messageLabel(message, vocabulary, tag),
     x: 0,
     y: 0,
-    draw: () =>
-      drawMessage(
-        mark,
-        `${messageKindName(message.kind, tag)} ${commandLabel(message.content) ?? rewordValue(labelText(message.label, tag, message.content))}`.trim(),
-        isLost,
-      ),
+    draw: () => drawMessage(mark, `${messageKindName(message.kind, tag)} ${text()}`.trim(), isLost),
     content: mark.content,
   };
 }
