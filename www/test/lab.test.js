@@ -5,12 +5,11 @@ import { test } from 'node:test';
 import { App } from '../core/session/app.js';
 import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
-import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
+import { ENGLISH } from '../core/texts/languages.js';
 import { offerForBlockedChange } from '../views/lab/model/blocked-change.js';
 import { sizesBeside, spareLeaders } from '../views/lab/model/compared-sizes.js';
 import { counterpartStep } from '../views/lab/model/counterparts.js';
 import { handOverToClock } from '../views/lab/model/hand-over.js';
-import { feedbackAt } from '../views/lab/model/feedback.js';
 import { cutToLength } from '../views/lab/model/text-length.js';
 import { pictureOf } from '../views/lab/model/picture.js';
 import { addServer, removeServer } from '../views/lab/model/resize-cluster.js';
@@ -215,17 +214,6 @@ test('a fault of a follower never hits a compared server that has stopped with a
     counterpartStep('crash n1', raft.view, viewstamped.view, new Map([['n5', 'n1']]), 'en').step,
     'crash n5',
   );
-});
-
-test('a refusal stays in the reader’s language after another one has replaced it in the session', async () => {
-  const session = start();
-  const app = new App(session, new SessionPlayer(session, false));
-  app.language = await loadLanguage('de');
-  app.apply('members', 'restart n1');
-  const first = feedbackAt(app, 'members');
-  assert.equal(first, app.language.translate(app.feedback('members'), session.lastError));
-  app.apply('network', 'restart n2');
-  assert.equal(feedbackAt(app, 'members'), first);
 });
 
 test('a Chinese character takes the room of two letters', () => {

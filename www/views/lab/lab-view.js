@@ -7,7 +7,6 @@ import { withTexts } from '../../core/texts/catalogs.js';
 import { withCode } from '../../core/widgets/code.js';
 import { ClusterView } from './cluster-view.js';
 import { Comparison } from './compare.js';
-import { feedbackAt } from './model/feedback.js';
 import { handOverToClock, handOverToStage } from './model/hand-over.js';
 import { watchSeenEnd } from './model/seen-end.js';
 import { Bar } from './panels/bar.js';
@@ -232,7 +231,7 @@ export class LabView {
       html`<div class="pictures" role="group" aria-label=${this.#texts.picture} ?hidden=${pictures.length === 0}>
           ${pictures.map(button)}
         </div>
-        <p class="error" role="alert">${withCode(feedbackAt(app, 'header'))}</p>
+        <p class="error" role="alert">${withCode(app.feedback('header'))}</p>
         <p class="refusal" aria-live="polite">${page && describeRefusal(app)}</p>
         ${this.#blockedChange.element}`,
       this.#find('lab-top'),

@@ -6,7 +6,6 @@ import { nextNodeId, startNodeAction } from '../../../core/model/operator-action
 import { findLeader } from '../../../core/model/selectors.js';
 import { stateTexts } from '../texts/state.js';
 import { offerForBlockedChange } from './blocked-change.js';
-import { localError } from './feedback.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/model/types.js').NodeCard} NodeCard */
@@ -45,5 +44,6 @@ function askLeader(app, change) {
 
   const error = change(leader);
   if (!error || offerForBlockedChange(app)) return undefined;
-  return texts.refused({ reason: localError(app, error) });
+  const refusal = app.session.refusalOf(error);
+  return texts.refused({ reason: refusal ? app.language.translate(error, refusal) : error });
 }

@@ -6,7 +6,6 @@ import { continueWithout, restartWithout, suggestionFor } from '../../break-it/b
 import { RuleList } from '../../break-it/rule-list.js';
 import { listRules, rulesOffIn } from '../../break-it/rules.js';
 import { loadBreakStyles } from '../../../core/widgets/styles.js';
-import { feedbackAt } from '../model/feedback.js';
 import { vocabularyOf } from '../model/local-words.js';
 import { panelTexts } from '../texts/panels.js';
 
@@ -51,7 +50,7 @@ export class BugsPanel {
     const onSwitch = (/** @type {Rule} */ rule, /** @type {boolean} */ isOff) =>
       continueWithout(app, isOff ? [...off, rule] : off.filter((other) => other !== rule));
     const allOn = html`<button type="button" class="link" @click=${() => app.injectBugs([])}>${texts.allOn}</button>`;
-    const error = feedbackAt(app, 'bugs');
+    const error = app.feedback('bugs');
     return html`<div class="break-panel">
       ${error ? html`<p class="error" role="alert">${withCode(error)}</p>` : nothing}
       ${this.#list.template({ rules, off, onSwitch, buttons: (rule) => this.#buttons(rule, off) }, off.length > 0 ? allOn : nothing)}

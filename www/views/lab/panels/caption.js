@@ -13,7 +13,6 @@ import { guaranteeName, guaranteeStatement } from '../../../core/texts/violation
 import { withMarkup } from '../../../core/texts/with-markup.js';
 import { citation } from '../../why/citation.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { feedbackAt } from '../model/feedback.js';
 import { vocabularyOf } from '../model/local-words.js';
 import { lengthOf } from '../model/text-length.js';
 import { labTexts } from '../texts/lab.js';
@@ -68,7 +67,7 @@ export class CaptionPanel {
     const event = this.#event;
     this.#announce(event, wall);
 
-    const error = feedbackAt(this.#app, 'caption');
+    const error = this.#app.feedback('caption');
     if (error !== this.#error.text) this.#error = { text: error, since: wall };
     const hasErrorExpired = error !== '' && wall - this.#error.since > errorDuration(error);
     // The next frame renders without the error.

@@ -9,7 +9,6 @@ import { joinItems } from '../../../core/model/punctuation.js';
 import { displayName, findLastKey, suggestWrite } from '../../../core/model/selectors.js';
 import { choiceName } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { feedbackAt } from '../model/feedback.js';
 import { panelTexts } from '../texts/panels.js';
 import { describeStore } from './store.js';
 
@@ -136,7 +135,7 @@ export class ClientsPanel {
           ${texts.traffic}
         </button>
       </div>
-      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'clients'))}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('clients'))}</p>
     </form>`;
   }
 

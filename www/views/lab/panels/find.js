@@ -10,7 +10,6 @@ import { searchProgress } from '../../break-it/search-progress.js';
 import { Search } from '../../break-it/search.js';
 import { brokenTitle, runTitle } from '../../break-it/words.js';
 import { loadBreakStyles } from '../../../core/widgets/styles.js';
-import { feedbackAt } from '../model/feedback.js';
 import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../break-it/counterexample.js').Counterexample} Counterexample */
@@ -85,7 +84,7 @@ export class FindPanel {
   #result(found) {
     const { subject } = this.#search;
     const isBranch = subject?.method === 'here' && subject.runId === this.#app.session.runId;
-    const error = feedbackAt(this.#app, 'find');
+    const error = this.#app.feedback('find');
     return html`<section aria-label=${this.#texts.result}>
       <p><strong class="failed">${this.#texts.sentence({ text: brokenTitle(found.invariant) })}</strong></p>
       <button type="button" class="primary" @click=${() => (isBranch ? this.#openBranch(found) : this.#open(found))}>

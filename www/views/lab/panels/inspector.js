@@ -6,7 +6,6 @@ import { withMarkup } from '../../../core/texts/with-markup.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { readPreference, savePreference } from '../../../core/widgets/preferences.js';
 import { appsOnScreen } from '../model/compared-apps.js';
-import { feedbackAt } from '../model/feedback.js';
 import { vocabularyOf } from '../model/local-words.js';
 import { stateTexts } from '../texts/state.js';
 import { SelectionView } from './selection.js';
@@ -53,7 +52,7 @@ export class InspectorPanel {
       .flatMap((app) => this.#comparedTemplate(app) ?? []);
     render(
       html`${own || others.length > 0 ? [own, others] : [invitation, this.#hint()]}
-        <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'inspector'))}</p>`,
+        <p class="error" role="alert">${withCode(this.#app.feedback('inspector'))}</p>`,
       this.#host,
     );
   }
@@ -67,7 +66,7 @@ export class InspectorPanel {
     const thing = thingName(selection, session.view, app.language.tag);
     return html`<h3 class="cluster-name">${this.#texts.compared({ protocol: vocabularyOf(app).title, thing })}</h3>
       ${view.template(selection)}
-      <p class="error" role="alert">${withCode(feedbackAt(app, 'inspector'))}</p>`;
+      <p class="error" role="alert">${withCode(app.feedback('inspector'))}</p>`;
   }
 
   /** Three things to try, until the user hides them. */

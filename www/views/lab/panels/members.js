@@ -12,7 +12,6 @@ import {
 import { startNodeAction } from '../../../core/model/operator-actions.js';
 import { findLeader } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { feedbackAt } from '../model/feedback.js';
 import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
 import { panelTexts } from '../texts/panels.js';
 import { stateTexts } from '../texts/state.js';
@@ -85,7 +84,7 @@ export class MembersPanel {
         </tbody>
       </table>
       ${isChanging ? this.#changeInProgress(leader, observer) : this.#buttons(leader, wanted, steps)}
-      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'members'))}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('members'))}</p>
       ${isChanging ? nothing : html`<p class="note">${this.#describeSteps(leader, steps)}</p>`}`;
   }
 

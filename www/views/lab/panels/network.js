@@ -6,7 +6,6 @@ import { live } from 'lit-html/directives/live.js';
 import { localName } from '../../../core/model/names.js';
 import { displayName, partitionStep } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { feedbackAt } from '../model/feedback.js';
 import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -87,7 +86,7 @@ export class NetworkPanel {
       </fieldset>
       <button type="submit" ?disabled=${step === undefined}>${texts.cut}</button>
       <button type="button" title=${texts.healHint} @click=${heal}>${texts.heal}</button>
-      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'partition'))}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('partition'))}</p>
     </form>`;
   }
 
@@ -112,7 +111,7 @@ export class NetworkPanel {
           /></label>`,
       )}
       <div class="row"><button type="submit">${texts.apply}</button></div>
-      <p class="error" role="alert">${withCode(feedbackAt(this.#app, 'network'))}</p>
+      <p class="error" role="alert">${withCode(this.#app.feedback('network'))}</p>
     </form>`;
   }
 

@@ -9,7 +9,6 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { overwrites } from '../../../core/model/selectors.js';
 import { choiceName, localOption, optionGroupName } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { feedbackAt } from '../model/feedback.js';
 import { PRESETS, isDefault, readableValue } from '../model/summaries.js';
 import { panelTexts } from '../texts/panels.js';
 import { switchStore } from './store.js';
@@ -182,7 +181,7 @@ export class OptionsPanel {
   #optionTemplate(option) {
     const { name, label, sentence, section, value, default: defaultValue, node_values: nodeValues } = option;
     const descriptionId = `${this.#app.id}-option-${name}`;
-    const error = this.#invalidOption === name ? feedbackAt(this.#app, 'options') : '';
+    const error = this.#invalidOption === name ? this.#app.feedback('options') : '';
     const texts = this.#texts;
     const readable = (/** @type {string} */ word) => readableValue(word, this.#tag);
     const exceptions = nodeValues && texts.different({ values: nodeValues.replace(/\w+/g, readable) });
