@@ -17,8 +17,8 @@ usage: ./build.sh COMMAND
   npm              pack the npm package into target/
   site [dir] [--url https://...]
                    build a static site for hosting, by default in target/site/ (see docs/hosting.md)
-  translate TAG [CATALOG...]
-                   create or update a language's PO files in www/locales/, and report what is missing or stale
+  translate TAG [CATALOG | lessons/NAME]...
+                   create or update a language in www/locales/, and report what is missing or stale
   test             test the playground natively and as wasm in Firefox, with JavaScript unit tests and a short browser tour:
                      native-main build-local unit-main tour wasm-firefox
   test all         run the whole suite against the release build. It adds the add-ons' tests, the longest tests, the

@@ -1,4 +1,4 @@
-// What a translator does with the files of the lessons: see their status, start one, and mark it as current.
+// What a translator does with the files of the lessons: see their status, and start one.
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { TRANSLATED_FIELD, movedToEdition, pairLessons } from './lesson-files.mjs';
@@ -42,7 +42,7 @@ export async function isLessonCurrent(tag, name) {
 }
 
 /**
- * Copies the English of a missing lesson. The copy has no checksum, so it counts as stale until it is marked.
+ * Copies the English of a missing lesson. The copy has no checksum, so it counts as stale until its translator adds that.
  *
  * @param {LessonStatus} lesson
  * @param {string} tag
@@ -52,14 +52,4 @@ export async function startLesson({ path, originalPath }, tag) {
   const fields = head.split(/^(?=\w)/m).filter((field) => TRANSLATED_FIELD.test(field.split(':')[0]));
   await mkdir(dirname(path), { recursive: true });
   await writeFile(path, ['', fields.join(''), movedToEdition(text.join('---\n'), tag)].join('---\n'), { flag: 'wx' });
-}
-
-/**
- * Records that a translation says what the English lesson says now.
- *
- * @param {LessonStatus} lesson
- */
-export async function markCurrent({ path, checksum }) {
-  const source = await readFile(path, 'utf8');
-  await writeFile(path, source.replace(/^translates:.*\n/m, '').replace(/^---\n/, `---\ntranslates: ${checksum}\n`));
 }

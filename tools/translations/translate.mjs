@@ -1,7 +1,10 @@
 // Creates or updates the PO files of a language, and reports what is missing or stale. `./build.sh translate` runs it.
 //
-//   node tools/translations/translate.mjs TAG [CATALOG...]
-import { TRANSLATIONS } from '../shared/languages.mjs';
+//   node tools/translations/translate.mjs TAG [CATALOG | lessons/NAME]...
+import { mkdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { lessonStatuses, startLesson } from '../lessons/lesson-translations.mjs';
+import { LOCALES, TRANSLATIONS } from '../shared/languages.mjs';
 import { loadSimulation } from '../shared/simulation.mjs';
 import { updateArchive } from './archive.mjs';
 import { findCatalogModules, readMessages } from './catalog-modules.mjs';
@@ -13,6 +16,8 @@ import { isTranslated, readTranslations } from './translations.mjs';
 /** @import { Message } from './po-files.mjs' */
 
 /** @typedef {{ name: string, translated: number, stale: number, missing: number }} Progress */
+
+const lessonName = (/** @type {{ name: string }} */ { name }) => `lessons/${name}`;
 
 /**
  * @param {string} typed
@@ -59,22 +64,48 @@ function printProgress(rows) {
 }
 
 /**
+ * Starts the chosen lessons, and says what to do about those that readers don't get.
+ *
+ * @param {string} tag
+ * @param {string[]} chosen
+ */
+async function updateLessons(tag, chosen) {
+  for (const lesson of await lessonStatuses(tag)) {
+    if (lesson.status === 'missing' && chosen.includes(lessonName(lesson))) await startLesson(lesson, tag);
+  }
+
+  const lessons = await lessonStatuses(tag);
+  const withStatus = (/** @type {string} */ wanted) => lessons.filter(({ status }) => status === wanted);
+  console.log(`\n${withStatus('current').length} of ${lessons.length} lessons are translated.`);
+  for (const { path, originalPath, checksum } of withStatus('stale')) {
+    console.log(`${relative('.', path)} is new or stale. Make it say what ${relative('.', originalPath)} says,`);
+    console.log(`  and then put this line into its front matter:  translates: ${checksum}`);
+  }
+  const [next] = withStatus('missing');
+  if (next) console.log(`To start another one, run: ./build.sh translate ${tag} ${lessonName(next)}`);
+}
+
+/**
  * @param {string} typedTag
- * @param {string[]} chosen by default all catalogs
+ * @param {string[]} chosen catalogs to update and lessons to start; by default all catalogs
  */
 async function main(typedTag, chosen) {
   const tag = readTag(typedTag);
   const modules = findCatalogModules();
   const all = [...modules.keys(), ...EXTRACTED_CATALOGS].sort();
-  const unknown = chosen.find((name) => !all.includes(name));
-  if (unknown) throw new Error(`there is no catalog "${unknown}". Choose from: ${all.join(', ')}`);
+  const known = [...all, ...(await lessonStatuses(tag)).map(lessonName)];
+  const unknown = chosen.find((name) => !known.includes(name));
+  if (unknown) throw new Error(`there is no catalog or lesson "${unknown}". Choose from: ${known.join(', ')}`);
 
   await writeTemplates(await loadSimulation('www/pkg/fast/fast_bg.wasm'));
+  // The directory is what makes it a language, also if only a lesson is started.
+  mkdirSync(join(LOCALES, tag), { recursive: true });
   updateArchive(tag);
 
   const rows = [];
   const problems = [];
-  for (const catalog of chosen.length > 0 ? chosen : all) {
+  const catalogs = all.filter((name) => chosen.length === 0 || chosen.includes(name));
+  for (const catalog of catalogs) {
     const path = modules.get(catalog);
     const messages = path ? await readMessages(catalog, path) : readTemplate(catalog);
     try {
@@ -85,7 +116,8 @@ async function main(typedTag, chosen) {
     }
   }
 
-  printProgress(rows);
+  if (rows.length > 0) printProgress(rows);
+  await updateLessons(tag, chosen);
   if (problems.length > 0) throw new Error(`the build would fail until you correct this:\n${problems.join('\n')}`);
 }
 

@@ -43,7 +43,7 @@ test('a wrong tag or catalog is refused, and creates nothing', () => {
   assert.match(translate('french').stderr, /"french" is not a known language/);
   assert.match(translate('../fr').stderr, /not a known language/);
   assert.match(translate('en').stderr, /English is the original/);
-  assert.match(translate('fr', 'stag').stderr, /no catalog "stag". Choose from: .*stage/);
+  assert.match(translate('fr', 'stag').stderr, /no catalog or lesson "stag". Choose from: .*stage/);
   assert.ok(!existsSync(join(root, 'www/locales/fr')));
 });
 
@@ -83,6 +83,12 @@ test('a second update changes nothing', () => {
   const before = files();
   assert.equal(translate('fr', 'stage', 'stories').status, 0);
   assert.deepEqual(files(), before);
+});
+
+test('a lesson starts as a copy, and counts once it has the checksum that the report gives', () => {
+  const [line] = /translates: \w+/.exec(translate('fr', 'lessons/election').stdout);
+  edit('www/teaching/course/lessons/fr/03-election.md', '---\n', `---\n${line}\n`);
+  assert.match(translate('fr', 'lessons/election').stdout, /^1 of \d+ lessons are translated/m);
 });
 
 test('a wrong placeholder fails the command and the build, and the translation is kept', () => {

@@ -8,8 +8,14 @@ import { test } from 'node:test';
 import { ruleListsOf } from '../../tools/lessons/lesson-end.mjs';
 import { figuresOf, readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { sectionsOfLesson } from '../../tools/lessons/lesson-sections.mjs';
-import { lessonStatuses, markCurrent, startLesson } from '../../tools/lessons/lesson-translations.mjs';
+import { lessonStatuses, startLesson } from '../../tools/lessons/lesson-translations.mjs';
 import { TRANSLATIONS } from '../../tools/shared/languages.mjs';
+
+/** What a translator does with the line that the report gives. */
+async function markCurrent({ path, checksum }) {
+  const source = await readFile(path, 'utf8');
+  await writeFile(path, source.replace(/^translates:.*\n/m, '').replace('---\n', `---\ntranslates: ${checksum}\n`));
+}
 
 /**
  * What must be equal in all languages.
