@@ -14,7 +14,6 @@ import { addPolicy, allowInline } from '../shared/csp.mjs';
 import { CHUNK_NAMES, finishChunks } from './chunks.mjs';
 import { withFirstScreen } from './first-screen.mjs';
 import { findEarlierBuild } from '../site/earlier-builds.mjs';
-import { frontPage } from '../site/front-page.mjs';
 import { writeLanguageFiles } from './language-files.mjs';
 import { copyMinimal } from './minimal.mjs';
 import { LANGUAGES } from '../shared/languages.mjs';
@@ -530,20 +529,17 @@ export async function bundle(from, to, development) {
     const options = development?.options ?? (await bundleRecordings(from, fresh));
     const isDevelopment = development !== undefined;
     const metafile = await buildParts(from, fresh, { wasm, options, isDevelopment, bookIsPrepared });
-    let page = await withFirstScreen(await readFile(join(from, 'shell/startup/index.html'), 'utf8'));
-    if (!development) {
-      await copyAllProtocols(fresh);
-      const recording = await (await import('./first-picture.mjs')).recordFirstPicture(from);
-      page = page
-        .replace('<!-- preload -->', () => preloads(metafile, firstScripts(from), fresh))
-        .replace('<!-- recording -->', () => recording);
-    }
     const sources = { from, scenarios: await listScenarios(from), wasm: await loadSimulation(wasm[wasm.length - 1]) };
     await writeOverviewPages(sources, fresh);
     await writeSearchIndex(sources, join(fresh, 'search'));
-    const front = await frontPage(sources, fresh);
-    page = withPreview(page.replace('<!-- front -->', () => front));
-    page = addPolicy(page, 'index.html');
+
+    const template = await readFile(join(from, 'shell/startup/index.html'), 'utf8');
+    let page = await withFirstScreen(template, sources, fresh, { hasRecordings: !isDevelopment });
+    if (!development) {
+      await copyAllProtocols(fresh);
+      page = page.replace('<!-- preload -->', () => preloads(metafile, firstScripts(from), fresh));
+    }
+    page = addPolicy(withPreview(page), 'index.html');
     await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
     await copySourceFiles(join(from, 'teaching/lecture/lectures'), join(fresh, 'lectures'), '.toml');
     await writeFile(join(fresh, 'scenarios', 'index.json'), JSON.stringify(sources.scenarios));

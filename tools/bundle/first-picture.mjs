@@ -10,7 +10,6 @@ import { LAYERS, drawPicture } from '../../www/views/stage/picture.js';
 import { element, escapeXml } from '../../www/views/stage/to-svg.js';
 import { FIRST_ACTIONS } from '../../www/shell/front-page/first-actions.js';
 import { frontPageTexts } from '../../www/shell/front-page/texts.js';
-import { LANGUAGES } from '../shared/languages.mjs';
 import { recordFrontPage } from './recordings.mjs';
 import { openWasm } from '../shared/simulation.mjs';
 
@@ -135,20 +134,19 @@ function drawPiece({ mark, shapes, spans, tracks }) {
 
 /**
  * @param {string} from the page's sources
+ * @param {string} tag of a language
  * @returns {Promise<string>} HTML with a picture for wide screens, and one for tall ones
  */
-export async function recordFirstPicture(from) {
+export async function recordFirstPicture(from, tag) {
   const { scenes, epoch } = await recordFrontPage(await openWasm(from), FIRST_ACTIONS[0]);
   const [{ frames }] = scenes;
   const look = { paintMore: paintHints, isSteady: true, showsClient: true, hasLabels: true };
   const animation = animate(frames, look);
-  const variants = LANGUAGES.flatMap((tag) =>
-    [false, true].map((isTouch) => {
-      const callout = frontPageTexts(tag).callout({ isTouch });
-      const classes = `if-${tag} if-${isTouch ? 'touch' : 'mouse'}`;
-      return { classes, options: { ...look, callout, tag, epochWord: epoch } };
-    }),
-  );
+  const variants = [false, true].map((isTouch) => {
+    const callout = frontPageTexts(tag).callout({ isTouch });
+    const classes = `if-${isTouch ? 'touch' : 'mouse'}`;
+    return { classes, options: { ...look, callout, tag, epochWord: epoch } };
+  });
   const pictures = Object.entries(ROOMS).map(([name, room]) => {
     const layout = layoutScene(frames, animation, room);
     const ways = new Map();
@@ -167,6 +165,6 @@ export async function recordFirstPicture(from) {
     const attributes = { class: name, viewBox: `0 0 ${room.width} ${room.height}`, 'aria-hidden': 'true' };
     return element('svg', attributes, content.join(''));
   });
-  const words = LANGUAGES.map((tag) => `<p class="visually-hidden if-${tag}">${frontPageTexts(tag).picture}</p>`);
-  return `<div class="hero-recording" data-duration="${Math.round(animation.duration)}">${words.join('')}${pictures.join('')}</div>`;
+  const words = `<p class="visually-hidden">${escapeXml(frontPageTexts(tag).picture)}</p>`;
+  return `<div class="hero-recording" data-duration="${Math.round(animation.duration)}">${words}${pictures.join('')}</div>`;
 }

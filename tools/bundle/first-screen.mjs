@@ -1,5 +1,7 @@
-// What index.html shows before its modules have loaded, once for each language: the header, and the hero section around
-// its figure.
+// What index.html shows before its modules have loaded: the header, the hero section with its figure, and the next
+// heading. index.html contains the English, and www/shell/startup/first-screen.js fetches a translation.
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { nothing } from 'lit-html';
 import { FIRST_BUTTONS } from '../../www/shell/front-page/first-actions.js';
 import { frontPageTexts } from '../../www/shell/front-page/texts.js';
@@ -8,8 +10,9 @@ import { speedChoices, withKeyChooser } from '../../www/views/story/buttons.js';
 import { actionBar } from '../../www/core/widgets/action-bar.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
 import { pageTexts } from '../../www/core/texts/page.js';
-import { LANGUAGES } from '../shared/languages.mjs';
+import { TRANSLATIONS } from '../shared/languages.mjs';
 import { siteHeader } from '../shared/site-header.mjs';
+import { writeFrontPage } from '../site/front-page.mjs';
 
 const SHARE = '<svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 15V4M8 8L12 4L16 8M5 13V20H19V13"/></svg>';
 /** The end of a template's text before a binding, such as ` ?disabled=`. */
@@ -68,10 +71,29 @@ function headerIn(tag) {
   return siteHeader({ root: './', tag, content: `<h1></h1>${share}<p aria-live="polite"></p>` });
 }
 
-/** @param {string} page the source of index.html */
-export async function withFirstScreen(page) {
-  const heroes = await Promise.all(LANGUAGES.map(heroIn));
+/**
+ * @param {string} page the source of index.html
+ * @param {import('../site/overview-parts.mjs').Sources} sources
+ * @param {string} to the built folder, which gets `first-screen-TAG.json` for each translation
+ * @param {{ hasRecordings: boolean }} build one for development has none
+ */
+export async function withFirstScreen(page, sources, to, { hasRecordings }) {
+  // This module imports the recordings.
+  const pictures = hasRecordings ? await import('./first-picture.mjs') : undefined;
+  const partsIn = async (/** @type {string} */ tag) => ({
+    '.site-header': headerIn(tag),
+    '.hero': await heroIn(tag),
+    '.hero-recording': (await pictures?.recordFirstPicture(sources.from, tag)) ?? '',
+    '.front-head': await writeFrontPage(sources, tag, to),
+  });
+
+  for (const tag of TRANSLATIONS) {
+    await writeFile(join(to, `first-screen-${tag}.json`), JSON.stringify(await partsIn(tag)));
+  }
+  const english = await partsIn('en');
   return page
-    .replace('<!-- header -->', () => LANGUAGES.map(headerIn).join(''))
-    .replace('<!-- hero -->', () => heroes.join(''));
+    .replace('<!-- header -->', () => english['.site-header'])
+    .replace('<!-- hero -->', () => english['.hero'])
+    .replace('<!-- recording -->', () => english['.hero-recording'])
+    .replace('<!-- front -->', () => english['.front-head']);
 }

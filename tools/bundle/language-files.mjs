@@ -52,26 +52,12 @@ const archivesModule = (tags) => `/**
 export const archives = { ${tags.map((tag) => `'${tag}': () => import('./archive.${tag}.js')`).join(', ')} };
 `;
 
-/**
- * index.html has the header, the hero section and the words of its recording in every language, and these rules show
- * one. A hero shows only once something follows it: if the browser painted a part of it while reading index.html, the
- * rest would shift that part.
- *
- * @param {string} tag
- */
-const heroStyles = (
-  tag,
-) => `[data-front-page][data-view='stage'][lang='${tag}'] .stage-page .hero[lang='${tag}']:nth-last-child(n + 2) { display: block; }
-:root:not([lang='${tag}']) body.playground :is(.if-${tag}, .site-header[lang='${tag}']) { display: none; }
-`;
-
 /** @param {string} from the page's sources */
 export async function writeLanguageFiles(from) {
   await mkdir(join(from, 'pkg'), { recursive: true });
   /** @type {Write} */
   const write = (name, text) => writeFile(join(from, 'pkg', name), text);
   await write('languages.js', `export const LANGUAGES = ${JSON.stringify(LANGUAGES)};\n`);
-  await write('hero-languages.css', LANGUAGES.map(heroStyles).join(''));
 
   const archived = [];
   for (const tag of TRANSLATIONS) if (await writeArchive(tag, write)) archived.push(tag);

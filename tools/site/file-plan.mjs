@@ -58,7 +58,7 @@ export async function planSite() {
     'reload-offer.(js|css)',
     'pack-[0-9a-f]{16}.json',
     '(raft|fast|all_protocols)(.js|_bg.wasm)',
-    `(front|offers)-${language}.json`,
+    `(first-screen|front|offers)-${language}.json`,
     'LICENSES.txt|_headers|raft-playground.zip',
     'cluster/(index.html|cluster.js|cluster.css)',
     'docs/manual.(js|css)',

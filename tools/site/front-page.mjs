@@ -7,7 +7,6 @@ import { WINDOW_SIZE, layoutWindow } from '../../www/addons/history/history-wind
 import { LECTURES } from '../../www/core/model/lectures.js';
 import { BAR } from '../../www/core/model/request-chart.js';
 import { element, escapeXml } from '../../www/views/stage/to-svg.js';
-import { LANGUAGES } from '../shared/languages.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { writeOffers } from './offers.mjs';
 import { captionedPicture, entrance, footer, openEdition, picture } from './overview-parts.mjs';
@@ -111,20 +110,19 @@ ${experiments(edition)}
 ${footer(edition, 'home', runItYourself(edition))}`;
 
 /** @param {Edition} edition */
-const heading = ({ tag, names, stories, place, words: { front: words } }) =>
-  `<div class="front-head if-${tag}" data-failed="${escapeXml(words.failed)}"><h2>${names.stories}</h2><p>${words.stories}</p><a href="${place('stories')}">${words.all({ count: stories.length })}</a></div>`;
+const heading = ({ names, stories, place, words: { front: words } }) =>
+  `<div class="front-head" data-failed="${escapeXml(words.failed)}"><h2>${names.stories}</h2><p>${words.stories}</p><a href="${place('stories')}">${words.all({ count: stories.length })}</a></div>`;
 
 /**
  * @param {import('./overview-parts.mjs').Sources} sources
- * @param {string} to the built folder, which gets `front-en.json`, `offers-en.json` and so on
- * @returns {Promise<string>} HTML for index.html
+ * @param {string} tag of a language
+ * @param {string} to the built folder, which gets `front-TAG.json` and `offers-TAG.json`
+ * @returns {Promise<string>} the first heading, which index.html shows before it loads the rest
  */
-export async function frontPage(sources, to) {
-  const editions = await Promise.all(LANGUAGES.map((tag) => openEdition(sources, tag, './')));
+export async function writeFrontPage(sources, tag, to) {
+  const edition = await openEdition(sources, tag, './');
   // A host may add its own code to a file that looks like a page.
-  for (const edition of editions) {
-    await writeFile(join(to, `front-${edition.tag}.json`), JSON.stringify(await rest(edition)));
-    await writeOffers(edition, to);
-  }
-  return `<div class="front">${editions.map(heading).join('')}<div class="overview"></div></div>`;
+  await writeFile(join(to, `front-${tag}.json`), JSON.stringify(await rest(edition)));
+  await writeOffers(edition, to);
+  return heading(edition);
 }

@@ -82,7 +82,8 @@ export function playRecording() {
   root.toggleAttribute('data-paused', prefersStillness());
   const begin = () => {
     // The browser may still be reading the recording. These buttons come after it.
-    if (!document.querySelector('.stage + .stage-controls')) return void requestAnimationFrame(begin);
+    const isRead = document.querySelector('.stage + .stage-controls') !== null;
+    if (!isRead || root.hasAttribute('data-translating')) return void requestAnimationFrame(begin);
     const recording = document.querySelector('.hero-recording');
     if (recording instanceof HTMLElement) play(recording);
   };
@@ -96,7 +97,7 @@ export function playRecording() {
     if (action === 'play') {
       const state = root.toggleAttribute('data-paused') ? 'paused' : 'running';
       // The bar of that state has taken the place of this one.
-      const button = document.querySelector(`.hero[lang="${root.lang}"] .if-${state} [data-do="play"]`);
+      const button = document.querySelector(`.hero .if-${state} [data-do="play"]`);
       if (detail === 0) /** @type {HTMLElement | null} */ (button)?.focus();
     }
     // An impatient visitor clicks again, and means the same.

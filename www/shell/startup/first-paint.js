@@ -10,6 +10,7 @@ import { readPreference } from '../../core/widgets/preferences.js';
 import { listenToSkipLink } from '../../core/widgets/skip-link.js';
 import { explainStartErrors } from '../../core/widgets/start-errors.js';
 import { applyTheme } from '../../core/widgets/theme.js';
+import { translateFirstScreen } from './first-screen.js';
 
 /** These parts of a URL open the stage. All others open the Lab, but for those that change only how the page looks. */
 const STAGE_OPTIONS = ['story', 'scene', 'lecture', 'presenter', 'projector', 'record'];
@@ -23,6 +24,7 @@ listenToSkipLink();
 const root = document.documentElement;
 const query = new URLSearchParams(location.search);
 root.lang = chooseLanguage([query.get('lang') ?? '', ...navigator.languages]);
+translateFirstScreen();
 const theme = query.get('theme');
 applyTheme(theme === 'light' || theme === 'dark' ? theme : undefined);
 const options = [...query.keys()].filter((name) => !APPEARANCE.includes(name) && !TRACKING.test(name));

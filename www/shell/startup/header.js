@@ -5,9 +5,7 @@ import { pageTexts } from '../../core/texts/page.js';
 const SITE = 'Raft Playground';
 const root = document.documentElement;
 
-/** index.html has a header for each language. */
-export const findHeader = () =>
-  /** @type {HTMLElement} */ (document.querySelector(`.site-header[lang="${root.lang}"]`));
+export const findHeader = () => /** @type {HTMLElement} */ (document.querySelector('.site-header'));
 
 /**
  * Shows a title in the header and in the browser's tab.

@@ -4,6 +4,7 @@
 import { FrontPage } from '../front-page/front-page.js';
 import { errorMessage } from '../../core/model/errors.js';
 import { loadFrontLater } from '../../site/pages/front.js';
+import { waitForFirstScreen } from './first-screen.js';
 import { createStage, playRecording } from './stage-page.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { loadLanguage } from '../../core/texts/languages.js';
@@ -52,10 +53,11 @@ async function openPage() {
   // A host's own policy can refuse the script and the styles in index.html.
   if (!dataset.view) await import('./first-paint.js');
   if (getComputedStyle(find('stage-page')).position === 'static') await loadFirstStyles();
+  await waitForFirstScreen();
   /** Whether the tab's own run opens again. */
   const resumes = resumesRun();
   if (dataset.frontPage !== 'loading') document.querySelector('.hero-recording')?.remove();
-  if (!dataset.frontPage) for (const hero of document.querySelectorAll('.hero')) hero.remove();
+  if (!dataset.frontPage) document.querySelector('.hero')?.remove();
   recedeWhenIdle(() => dataset.lecture === 'projector' || isFullScreen());
   // A button that was clicked gives the focus back, as core/widgets/keyboard.js has it later: the next key is a
   // shortcut. A click that the front page answers from a recording does not bubble.

@@ -2,7 +2,7 @@
 
 /** @param {HTMLElement} front */
 function showFailure(front) {
-  const heading = front.querySelector(`.front-head.if-${document.documentElement.lang}`);
+  const heading = front.querySelector('.front-head');
   const sentence = Object.assign(document.createElement('p'), { textContent: heading?.getAttribute('data-failed') });
   // The style sheet of this part has probably failed, too.
   sentence.style.margin = 'var(--page-margin)';
