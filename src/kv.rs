@@ -193,6 +193,15 @@ pub fn outcome_text(outcome: &Outcome) -> String {
     }
 }
 
+/// Which error [`outcome_text`] names, so that a translation can word it.
+pub(crate) fn error_kind(outcome: &Outcome) -> &'static str {
+    match outcome {
+        Ok(_) => "none",
+        Err(KvError::KeyExists(_)) => "exists",
+        Err(KvError::KeyNotFound(_)) => "missing",
+    }
+}
+
 /// A command and its outcome in one line, for event lists: `PUT "a" = "val_7" -> OK`, `PUT "a" -> REJECTED (key
 /// exists)`, `GET "a" -> NOT FOUND`.
 #[doc(hidden)]

@@ -11,8 +11,8 @@ use std::sync::Arc;
 use super::gap::{Gap, Gaps};
 use super::linearizability::{MAX_STATES, OnlineChecker, Op};
 use super::violation::CheckInfo;
-use crate::kv::{KvError, Outcome, Read, Request, outcome_text};
-use crate::protocol::{Answer, Protocol};
+use crate::kv::{KvError, Outcome, Read, Request, error_kind, outcome_text};
+use crate::protocol::{Answer, Protocol, Sentence, violation};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
 use crate::types::{ClientId, KeyMap, SortedMap, Text};
@@ -77,7 +77,7 @@ impl ClientChecker {
     ///
     /// One sentence about the first answer that is not linearizable.
     #[inline]
-    pub(super) fn check<P: Protocol>(&mut self, cluster: &Cluster<P>, gaps: &mut Gaps) -> Result<(), String> {
+    pub(super) fn check<P: Protocol>(&mut self, cluster: &Cluster<P>, gaps: &mut Gaps) -> Result<(), Sentence> {
         let seen_steps = self.seen_steps.replace(cluster.steps());
         if self.disabled {
             return Ok(());
@@ -92,7 +92,12 @@ impl ClientChecker {
     }
 
     /// The part of [`ClientChecker::check`] that most steps skip. `is_start` is true for the first check of a run.
-    fn check_step<P: Protocol>(&mut self, cluster: &Cluster<P>, is_start: bool, gaps: &mut Gaps) -> Result<(), String> {
+    fn check_step<P: Protocol>(
+        &mut self,
+        cluster: &Cluster<P>,
+        is_start: bool,
+        gaps: &mut Gaps,
+    ) -> Result<(), Sentence> {
         if let Some(why) = cluster.why_not_linearizable() {
             self.disable();
             let when = if is_start { "" } else { " after a change of the options" };
@@ -156,7 +161,7 @@ impl ClientChecker {
         request: &Request,
         answer: &Answer,
         gaps: &mut Gaps,
-    ) -> Result<(), String> {
+    ) -> Result<(), Sentence> {
         let Some(&PendingRequest { seq, id }) = self.pending.get(&client) else { return Ok(()) };
         if request.origin != Some((client, seq)) {
             return Ok(());
@@ -169,14 +174,17 @@ impl ClientChecker {
                 let command = &request.command;
                 // This particular mistake has a known cause, so it gets a more helpful message.
                 if request.overwrites() && matches!(outcome, Err(KvError::KeyExists(_))) {
-                    return Err(format!(
+                    return Err(violation!(
+                        "put-refused"(client, command),
                         "{client}'s `{command}` is refused, but with `overwrite = true` every put succeeds: expected a \
                          protocol that passes the client's request to `Store::execute`"
                     ));
                 }
                 if !is_explained {
+                    let error = error_kind(outcome);
                     let outcome = outcome_text(outcome);
-                    return Err(format!(
+                    return Err(violation!(
+                        "unexplained-answer"(client, command, key = key.to_string(), outcome, error),
                         "{client} gets {outcome} for `{command}`, but no order of all requests for {key} explains this \
                          answer together with the earlier ones"
                     ));

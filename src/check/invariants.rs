@@ -8,7 +8,8 @@
 use super::client_checker::{ClientChecker, LINEARIZABILITY, LINEARIZABILITY_CHECK};
 use super::gap::{Gap, Gaps};
 use super::violation::{CheckInfo, Violation};
-use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, Protocol};
+use super::violation_kind::ViolationKind;
+use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, NodeName, Protocol, Sentence, node_id, violation};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
 use crate::types::NodeId;
@@ -38,6 +39,8 @@ pub struct InvariantChecker<P: Protocol> {
     /// `None` if linearizability is not checked.
     clients: Option<Box<ClientChecker>>,
     gaps: Gaps,
+    /// The kinds of the violations so far, by the name of their invariant.
+    violation_kinds: Vec<(&'static str, ViolationKind)>,
 }
 
 impl<P: Protocol> Default for InvariantChecker<P> {
@@ -50,6 +53,7 @@ impl<P: Protocol> Default for InvariantChecker<P> {
             detects_changes: true,
             clients: Some(Box::default()),
             gaps: Gaps::default(),
+            violation_kinds: Vec::new(),
         }
     }
 }
@@ -78,6 +82,25 @@ impl<P: Protocol> InvariantChecker<P> {
     /// What the chosen checks have left out so far.
     pub fn gaps(&self) -> &[Gap] {
         &self.gaps.0
+    }
+
+    /// The kind of the first violation of this invariant. `None` if there is no violation, or it has only a text.
+    pub(crate) fn violation_kind(&self, invariant: &str) -> Option<&ViolationKind> {
+        self.violation_kinds.iter().find(|(name, _)| *name == invariant).map(|(_, kind)| kind)
+    }
+
+    fn keep_kind(&mut self, invariant: &'static str, kind: ViolationKind) {
+        // A user who drives the checker can go on after a violation, and then gets it in every step.
+        if self.violation_kind(invariant).is_none() {
+            self.violation_kinds.push((invariant, kind));
+        }
+    }
+
+    /// Keeps the kind of a `violation!`, and returns its text.
+    fn write_violation(&mut self, invariant: &'static str, sentence: &Sentence, name_of: NodeName<'_>) -> String {
+        let (kind, values, text) = sentence.write(name_of);
+        self.keep_kind(invariant, ViolationKind { kind, values });
+        text
     }
 
     /// Stops checking an invariant, since one violation usually causes many more.
@@ -164,7 +187,7 @@ impl<P: Protocol> InvariantChecker<P> {
     /// The first broken invariant.
     pub fn check(&mut self, cluster: &Cluster<P>) -> Result<(), Violation> {
         if self.checks_panics() {
-            check_no_panic(cluster)?;
+            self.check_no_panic(cluster)?;
         }
         for changed in cluster.changed_nodes().iter() {
             self.check_node(cluster, changed)?;
@@ -174,9 +197,26 @@ impl<P: Protocol> InvariantChecker<P> {
             P::remember_requests(&mut self.invariant_state, cluster);
         }
         if let Some(clients) = &mut self.clients
-            && let Err(text) = clients.check(cluster, &mut self.gaps)
+            && let Err(sentence) = clients.check(cluster, &mut self.gaps)
         {
-            return Err(Violation::new(LINEARIZABILITY_CHECK, text, clients.checks(), cluster));
+            let checks = clients.checks();
+            let text = self.write_violation(LINEARIZABILITY, &sentence, &node_id);
+            return Err(Violation::new(LINEARIZABILITY_CHECK, text, checks, cluster));
+        }
+        Ok(())
+    }
+
+    /// Fails if a node has panicked in the last step.
+    fn check_no_panic(&mut self, cluster: &Cluster<P>) -> Result<(), Violation> {
+        for event in cluster.events() {
+            if let StepEvent::Sim(SimEvent::Panicked(node, message, _)) = event {
+                let sentence = violation!("panics"(node, message = message.to_string()), "{node} panics: {message}");
+                let text = self.write_violation(NO_PANIC, &sentence, &|id| P::node_name(cluster.config(), id));
+                let claims = vec![Claim { node: Some(*node), slot: None, value: "panics".to_string() }];
+                // This check runs once per step.
+                let checks = cluster.steps();
+                return Err(Violation { claims, ..Violation::new(NO_PANIC_CHECK, text, checks, cluster) });
+            }
         }
         Ok(())
     }
@@ -201,6 +241,9 @@ impl<P: Protocol> InvariantChecker<P> {
             if let Err(contradiction) = (invariant.check)(&self.invariant_state, &change) {
                 let Contradiction { text, claims } = *contradiction;
                 let Invariant { name, sentence, section, .. } = *invariant;
+                if let Some(kind) = ViolationKind::of_failed_check(invariant, &self.invariant_state, &change) {
+                    self.keep_kind(name, kind);
+                }
                 let check = CheckInfo { name, sentence, section };
                 return Err(Violation { claims, ..Violation::new(check, text, self.checks[index].into(), cluster) });
             }
@@ -250,18 +293,4 @@ fn unknown_invariant<P: Protocol>(name: &str) -> String {
         known.push(NO_PANIC);
     }
     format!("{} has no invariant `{name}`: expected {}", P::VOCABULARY.title, known.join(", "))
-}
-
-/// Fails if a node has panicked in the last step.
-fn check_no_panic<P: Protocol>(cluster: &Cluster<P>) -> Result<(), Violation> {
-    for event in cluster.events() {
-        if let StepEvent::Sim(SimEvent::Panicked(node, message, _)) = event {
-            let text = format!("{} panics: {message}", P::node_name(cluster.config(), *node));
-            let claims = vec![Claim { node: Some(*node), slot: None, value: "panics".to_string() }];
-            // This check runs once per step.
-            let checks = cluster.steps();
-            return Err(Violation { claims, ..Violation::new(NO_PANIC_CHECK, text, checks, cluster) });
-        }
-    }
-    Ok(())
 }

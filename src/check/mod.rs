@@ -8,6 +8,7 @@ pub mod linearizability;
 pub(crate) mod liveness;
 mod requests;
 mod violation;
+mod violation_kind;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod write_checker;
 #[cfg(test)]
@@ -16,6 +17,7 @@ mod write_checker_tests;
 pub(crate) use checked_cluster::CheckedCluster;
 pub use gap::Gap;
 pub(crate) use gap::Gaps;
+pub(crate) use violation_kind::ViolationKind;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use write_checker::{WriteChecker, WriteCount};
 #[doc(hidden)]

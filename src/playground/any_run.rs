@@ -4,7 +4,7 @@
 use std::any::Any;
 
 use super::explore::AnyExplorer;
-use crate::check::Gap;
+use crate::check::{Gap, ViolationKind};
 use crate::drive::explore::{Bounds, Search};
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::Metrics;
@@ -52,6 +52,7 @@ pub(super) trait AnyRun: RunState + Any {
     fn bug(&self) -> String;
     fn metrics(&self) -> Metrics;
     fn checks(&self) -> Vec<CheckCard>;
+    fn violation_kind(&self, invariant: &str) -> Option<&ViolationKind>;
     fn gaps(&self) -> &[Gap];
     #[cfg(any(test, target_arch = "wasm32"))]
     fn count_writes(&self) -> crate::check::WriteCount;
@@ -153,6 +154,10 @@ impl<P: Explorable> AnyRun for ObservedRun<P> {
 
     fn checks(&self) -> Vec<CheckCard> {
         CheckCard::all(self)
+    }
+
+    fn violation_kind(&self, invariant: &str) -> Option<&ViolationKind> {
+        self.violation_kind(invariant)
     }
 
     fn gaps(&self) -> &[Gap] {

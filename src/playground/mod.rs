@@ -62,7 +62,7 @@ pub use crate::compat::playground::*;
 
 use std::any::Any;
 
-use crate::check::Gap;
+use crate::check::{Gap, ViolationKind};
 use crate::drive::explore::{Bounds, Search};
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::Metrics;
@@ -378,6 +378,11 @@ impl Playground {
     /// Every invariant that is checked, with its result up to this moment.
     pub fn checks(&self) -> Vec<CheckCard> {
         self.present().checks()
+    }
+
+    /// How this invariant was broken up to this moment, for translations.
+    pub(crate) fn violation_kind(&self, invariant: &str) -> Option<&ViolationKind> {
+        self.present().violation_kind(invariant)
     }
 
     /// What the checks have left out up to this moment. Without a violation, a guarantee is known to hold only if it

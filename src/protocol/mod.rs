@@ -62,7 +62,9 @@ pub use option::ProtocolOption;
 pub(crate) use reason::{Awaited, Delays, Point, Statement};
 pub use reason::{ClusterState, Explanation, Reason};
 pub(crate) use remark::{Reaction, Remark, already_counted, known_entries, known_request, note_that, nothing_new};
-pub(crate) use sentence::{NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence};
+pub(crate) use sentence::{
+    NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence, violation,
+};
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};
 pub(crate) use storable::storable;

@@ -34,9 +34,9 @@ macro_rules! declare {
     ($name:ident = $value:expr) => { $value };
 }
 
-// `reason!` declares a clause for `Sentence::because`, and `claim!` a sentence of an explanation. The wording of a
-// claim must follow from its values, because only these are checked.
-pub(crate) use {declare, refusal, sentence, sentence as claim, sentence as reason};
+// `reason!` declares a clause for `Sentence::because`, `violation!` what contradicts an invariant, and `claim!` a
+// sentence of an explanation. The wording of a claim must follow from its values, because only these are checked.
+pub(crate) use {declare, refusal, sentence, sentence as claim, sentence as reason, sentence as violation};
 
 /// A value of an event, a refusal or a claim. In JSON it is a number, a boolean, a string or a list of nodes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -3,7 +3,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::{Entry, Member, Node};
-use crate::protocol::{ANY_CHANGE, CheckResult, Contradiction, Invariant, NodeChange, Protocol};
+use crate::protocol::{ANY_CHANGE, CheckResult, Invariant, NodeChange, Protocol, violation};
 use crate::types::{NodeId, SortedMap};
 
 /// What the checks remember of earlier states.
@@ -71,8 +71,9 @@ fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResu
     if committed > log.len() {
         let id = change.node;
         let last = log.len();
-        return Err(Contradiction::new(format_args!(
-            "{id} has committed entry {committed}, but has lost it or never had it: the length of its log is {last}"
+        return Err(change.contradiction(violation!(
+            "committed-entry-lost"(node = id, committed = committed as u64, last = last as u64),
+            "{node} has committed entry {committed}, but has lost it or never had it: the length of its log is {last}"
         )));
     }
     let differs = |(entry, known): (&Entry, &Entry)| entry.request != known.request;
@@ -81,9 +82,17 @@ fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResu
     let command = &log[index].request.command;
     let slot = index as u64 + 1;
     let known = &past.committed[index].request.command;
-    let before = if known == command { "another request".to_string() } else { format!("`{known}`") };
-    let found =
-        Contradiction::new(format_args!("{id} commits `{command}` as entry {slot}, but {before} was committed there"));
+    let found = change.contradiction(if known == command {
+        violation!(
+            "other-request-committed"(node = id, command, slot),
+            "{node} commits `{command}` as entry {slot}, but another request was committed there"
+        )
+    } else {
+        violation!(
+            "other-command-committed"(node = id, command, slot, earlier = known),
+            "{node} commits `{command}` as entry {slot}, but `{earlier}` was committed there"
+        )
+    });
     Err(found.has(id, slot, format_args!("{command}")).was(slot, format_args!("{known}")))
 }
 
@@ -96,7 +105,10 @@ fn one_leader<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckRes
         Some(other) if epoch > 0 && *other != change.node => {
             let id = change.node;
             let word = P::Node::EPOCH;
-            let found = Contradiction::new(format_args!("{id} leads {word} {epoch}, but {other} led it before"));
+            let found = change.contradiction(violation!(
+                "epoch-led-before"(node = id, other, word, epoch),
+                "{node} leads {word} {epoch}, but {other} led it before"
+            ));
             Err(found.has(id, 0, format_args!("leads {word} {epoch}")))
         }
         _ => Ok(()),

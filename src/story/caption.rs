@@ -2,6 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
+use crate::check::ViolationKind;
 use crate::kv::Command;
 use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::protocol::{Part, Value};
@@ -92,6 +93,15 @@ impl Caption {
 
     pub(super) fn with_list(self, name: &'static str, items: Vec<Value>) -> Caption {
         self.with_value(name, CaptionValue::List(items))
+    }
+
+    /// Adds the values of a violation, and its kind as the value `violation`.
+    pub(super) fn with_violation(self, ViolationKind { kind, values }: &ViolationKind) -> Caption {
+        let mut caption = self.with("violation", kind);
+        for (name, value) in values.iter() {
+            caption = caption.with_value(name, CaptionValue::One(value.clone()));
+        }
+        caption
     }
 
     /// Adds the values `verb`, `key` and `value`. Without a client's command, the verb is `noop`.

@@ -169,7 +169,11 @@ impl Highlight {
         harm.unwrap_or_else(|| {
             let mut violations = context.cluster.checks().into_iter().filter_map(|check| check.violation);
             let text = violations.find(|violation| violation.invariant == invariant).map(|violation| violation.text);
-            caption.into_kind("broken").with("text", &text.unwrap_or_default())
+            let caption = caption.into_kind("broken").with("text", &text.unwrap_or_default());
+            match context.cluster.violation_kind(invariant) {
+                Some(kind) => caption.with_violation(kind),
+                None => caption,
+            }
         })
     }
 

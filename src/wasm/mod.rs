@@ -58,6 +58,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::playground::past_steps::StepReader;
 use crate::playground::unread_events::EventCursor;
+use crate::playground::view::ViolationCard;
 use crate::playground::{self, Submission};
 use crate::protocol::Refusal;
 use crate::scenario::{ReplayCheck, Run, Scenario, SeekTarget};
@@ -157,6 +158,7 @@ impl Playground {
         let detailed = self.run.cluster().with_details(view);
         let view: JsView = plain(&detailed.view)?;
         add_node_details(&view, &detailed.details)?;
+        self.add_violation_kind(&view, detailed.violation.as_ref())?;
         set(&view, "overtaken", &plain(&detailed.overtaken_leaders())?);
         set(&view, "disconnected_clients", &plain(&detailed.disconnected_clients)?);
         set(&view, "commit_words", &plain(&detailed.commit_words)?);
@@ -283,7 +285,21 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn checks(&self) -> Result<JsChecks, JsError> {
-        plain(&self.run.cluster().checks()).map(old_fields::with(old_fields::CHECKS))
+        let checks = self.run.cluster().checks();
+        let objects: js_sys::Array = plain(&checks)?;
+        for (check, object) in checks.iter().zip(objects.iter()) {
+            self.add_violation_kind(&object, check.violation.as_ref())?;
+        }
+        Ok(old_fields::with(old_fields::CHECKS)(objects.unchecked_into()))
+    }
+
+    /// Adds `kind` and `values` to the field `violation` of a view or a check.
+    fn add_violation_kind(&self, parent: &JsValue, violation: Option<&ViolationCard>) -> Result<(), JsError> {
+        if let Some(kind) = violation.and_then(|card| self.run.cluster().violation_kind(card.invariant)) {
+            let card = js_sys::Reflect::get(parent, &"violation".into()).unwrap_or_default();
+            js_sys::Object::assign(card.unchecked_ref(), &plain::<js_sys::Object>(kind)?);
+        }
+        Ok(())
     }
 
     /// What these checks have left out.

@@ -1876,6 +1876,13 @@ export interface AnsweredRequest {
   outcome?: LabelContent;
 }
 
+export interface ViolationCard {
+  /** What `text` says, for the page to translate. It can change with any release, and a user's check has none. */
+  kind?: string;
+  /** What the sentence of that kind names. */
+  values?: Record<string, string | number>;
+}
+
 export interface View extends Partial<ClusterActivity> {}
 
 export interface View {

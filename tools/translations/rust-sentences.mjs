@@ -8,7 +8,7 @@ const TEST_FILE = /[/_]tests(\/|\.rs$)/;
 /** A comment, a raw string, a string, a character, a word or an operator. */
 const TOKEN = /\/\/.*|\br(#*)"[^]*?"\1|"(?:\\[^]|[^"\\])*"|'(?:\\.|[^'\\])'|\w+|=>|[=!]=|\S/g;
 
-/** @typedef {'sentence' | 'refusal' | 'reason' | 'claim'} Macro */
+/** @typedef {'sentence' | 'refusal' | 'reason' | 'claim' | 'violation'} Macro */
 
 /**
  * What all declarations of a kind say together.
@@ -94,7 +94,7 @@ export function* findDeclarations(source) {
   const [code] = source.split('#[cfg(test)]\nmod tests {');
   const tokens = (code.match(TOKEN) ?? []).filter((token) => !token.startsWith('//'));
   for (const [at, macro] of tokens.entries()) {
-    const isCall = /^(sentence|refusal|reason|claim)$/.test(macro) && tokens[at + 1] === '!';
+    const isCall = /^(sentence|refusal|reason|claim|violation)$/.test(macro) && tokens[at + 1] === '!';
     if (!isCall) continue;
 
     const [[kind, , ...declared], [literal], ...wording] = splitList(readUntil(tokens, at + 3));
@@ -109,12 +109,12 @@ export function* findDeclarations(source) {
 /** @returns {Record<Macro, Map<string, Kind>>} the kinds of each macro, in the order of the source */
 export function scanSentences() {
   /** @type {Record<string, Map<string, Kind>>} */
-  const found = { sentence: new Map(), refusal: new Map(), reason: new Map(), claim: new Map() };
+  const found = { sentence: new Map(), refusal: new Map(), reason: new Map(), claim: new Map(), violation: new Map() };
   const files = globSync('src/**/*.rs', { cwd: ROOT }).map((file) => file.replaceAll('\\', '/'));
 
   for (const file of files.filter((name) => !TEST_FILE.test(name)).sort()) {
     const source = readFileSync(join(ROOT, file), 'utf8').replaceAll('\r\n', '\n');
-    if (!/\b(sentence|refusal|reason|claim)!\(/.test(source)) continue;
+    if (!/\b(sentence|refusal|reason|claim|violation)!\(/.test(source)) continue;
     for (const { macro, kind, values, template } of findDeclarations(source)) {
       const known = found[macro].get(kind);
       found[macro].set(kind, {

@@ -107,6 +107,7 @@ impl Room {
         let saved = &self.saved;
         let number = |show: &Show| if saved.is_class { show.scene().number } else { show.scripted() };
         let part_on_screen = if saved.is_class { None } else { self.part() };
+        let broken = self.violation().map(|first| first.invariant);
         wire::Room {
             code: saved.code.clone(),
             name: saved.name.clone(),
@@ -126,7 +127,8 @@ impl Room {
             round: saved.teams.as_ref().and_then(Teams::round),
             steps: self.steps(),
             failure: self.failure(),
-            broken: self.failure().and(self.violation()).map(|first| first.invariant),
+            broken,
+            violation: broken.and_then(|name| self.picture.as_ref()?.cluster.violation_kind(name).cloned()),
             plays: saved.plays,
             writes: saved.takes_writes,
             free_text: saved.free_text,

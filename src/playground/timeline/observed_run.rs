@@ -3,7 +3,7 @@
 //! An [`ObservedRun`] only moves forward. Time travel keeps snapshots of it and sees it as a [`RunState`], which does
 //! not mention the protocol's types. So that code is compiled once and not once for each protocol.
 
-use crate::check::{CheckedCluster, Gap, InvariantChecker, RequestLog, RequestRow, Violation};
+use crate::check::{CheckedCluster, Gap, InvariantChecker, RequestLog, RequestRow, Violation, ViolationKind};
 #[cfg(any(test, target_arch = "wasm32"))]
 use crate::check::{WriteChecker, WriteCount};
 use crate::kv::{Command, ShownKeys};
@@ -186,6 +186,11 @@ impl<P: Protocol> ObservedRun<P> {
     /// The first violation of each invariant up to this moment, in order of time.
     pub fn violations(&self) -> &[Violation] {
         &self.checked.violations
+    }
+
+    /// See [`InvariantChecker::violation_kind`].
+    pub(crate) fn violation_kind(&self, invariant: &str) -> Option<&ViolationKind> {
+        self.checked.checker.violation_kind(invariant)
     }
 
     /// What the invariants remember of the run so far.

@@ -351,6 +351,8 @@ export interface Room {
   failure?: string;
   /** The name of that guarantee, for translations. */
   broken?: string;
+  /** How it is broken, for translations. */
+  violation?: ViolationKind;
   /** Whether scenes follow each other by themselves. */
   plays: boolean;
   /** Whether participants may write keys. */
@@ -517,6 +519,14 @@ export interface TimedPointer {
   step: number;
   /** What it points at. */
   pointer: Pointer;
+}
+
+/** What the text of a violation says, as data. Kinds and values can change with any release. */
+export interface ViolationKind {
+  /** Selects the sentence: `two-leaders`. */
+  kind: string;
+  /** What the sentence names. */
+  values: Record<string, string | number>;
 }
 
 /** What a class has answered. The room server stores this. */

@@ -401,7 +401,7 @@ class RoomScreen {
       ${question ? html`<section class="sentence poll" aria-live="polite">${question}</section>` : nothing}
       ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#connection, language)}</div>` : nothing}
       <div class="room-side">${joinTemplate(site, room, tally?.joined ?? 0, language)}</div>
-      ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language)}</p>` : nothing}
+      ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language, room.violation)}</p>` : nothing}
       <div class="room-footer">
         <p class="room-place">${isPage(room) ? '' : placeText(room, site, language)}</p>
         <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>

@@ -4,6 +4,7 @@ import { displayName } from '../model/selectors.js';
 import { nameValues } from './by-kind.js';
 import { ENGLISH } from './languages.js';
 import { pageNames } from './names.js';
+import { violationValues } from './violations.js';
 
 /** @import { AnswerClaim, BareClaim, View } from '../model/types.js' */
 
@@ -32,7 +33,7 @@ export function violationTextOf({ values }, { violation }) {
 }
 
 /**
- * A claim whose values have the names that are on screen. One about a violation gets that as the value `text`.
+ * A claim whose values have the names that are on screen. One about a violation gets the values of that, too.
  *
  * @param {BareClaim} claim
  * @param {View} view
@@ -44,7 +45,10 @@ export function bareClaim(claim, view) {
   const nameOf = (/** @type {string} */ id) => view.nodes.find((card) => card.id === id)?.name ?? id;
   const values = nameValues(claim.values, nameOf);
   const violation = violationTextOf(claim, view);
-  if (violation) values.text = wordViolationText(violation, view);
+  if (violation && view.violation) {
+    Object.assign(values, nameValues(violationValues(view.violation), nameOf));
+    values.text = wordViolationText(violation, view);
+  }
   if (!experiment) return { kind, values };
 
   const named = (/** @type {AnswerClaim} */ fault) => ({ ...fault, values: nameValues(fault.values, nameOf) });

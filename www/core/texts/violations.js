@@ -1,6 +1,7 @@
-// Words the guarantees and their violations.
+// Words the guarantees, their violations, and the gaps in their checks.
 
 import { readableName } from '../model/format.js';
+import { localName, rewordValue } from '../model/names.js';
 import { violationTexts } from '../model/texts/violations.js';
 
 /** @import { Values } from './messages.js' */
@@ -24,17 +25,23 @@ export const guaranteeName = (invariant, tag) =>
 export const guaranteeStatement = (invariant, tag) => violationTexts(tag)[`statement.${invariant}`]?.();
 
 /**
- * A violation as values for the caption or the claim that quotes it. Its own values get a prefix, because the caption
- * can have a `term` or a `node`, too.
+ * What a check has left out, as a whole sentence. It names the cause, but has fewer details than the English.
  *
- * @param {{ text: string, kind?: string, values?: Values }} violation one of a user's protocol has only a text
- * @returns {Values & { text: string }}
+ * @param {{ invariant: string, cause: string }} gap
+ * @param {string} tag of a language
+ * @returns {string | undefined} undefined if there is no translation, so that the simulation's English stays
  */
-export function violationValues({ text, kind, values = {} }) {
-  if (!kind) return { text };
-  const prefixed = Object.entries(values).map(([name, value]) => [`violation_${name}`, value]);
-  return { text, violation: kind, ...Object.fromEntries(prefixed) };
-}
+export const gapText = ({ invariant, cause }, tag) =>
+  violationTexts(tag)[`gap.${cause}`]?.({ guarantee: guaranteeName(invariant, tag) });
+
+/**
+ * A violation as values for a sentence that quotes it. The caption `broken` has these already.
+ *
+ * @param {{ text: string, kind?: string, values?: Record<string, string | number> }} violation has only a text if a
+ *   user's own check has found it
+ * @returns {Record<string, string | number> & { text: string }}
+ */
+export const violationValues = ({ text, kind, values }) => (kind ? { ...values, violation: kind, text } : { text });
 
 /**
  * What has contradicted a guarantee: one sentence without its final punctuation.
@@ -44,5 +51,13 @@ export function violationValues({ text, kind, values = {} }) {
  * @returns {string} the English `text` if there is no translation, and empty if the values quote no violation
  */
 export function wordViolation(values, tag) {
-  return violationTexts(tag)[`kind.${values.violation}`]?.(values) ?? `${values.text ?? ''}`;
+  const translation = violationTexts(tag)[`kind.${values.violation}`];
+  if (!translation) return `${values.text ?? ''}`;
+
+  const named = { ...values };
+  for (const [name, value] of Object.entries(values)) {
+    // A key is the user's word, even if it looks like a client.
+    if (typeof value === 'string' && name !== 'key') named[name] = localName(rewordValue(value), tag);
+  }
+  return translation(named);
 }

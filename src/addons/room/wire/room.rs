@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use super::commands::SavedRun;
 use super::teams::{Round, Team, TeamTally};
+use crate::check::ViolationKind;
 use crate::story::lecture::{SlideDiagram, SlideLine};
 
 /// What never changes. It comes once, before the first `Room`.
@@ -87,6 +88,9 @@ pub(crate) struct Room {
     /// The name of that guarantee, for translations.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub broken: Option<&'static str>,
+    /// How it is broken, for translations.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub violation: Option<ViolationKind>,
     /// Whether scenes follow each other by themselves.
     pub plays: bool,
     /// Whether participants may write keys.

@@ -3,9 +3,9 @@
 
 use std::hash::Hash;
 
-use crate::kv::{Outcome, Request, outcome_text};
+use crate::kv::{Outcome, Request, error_kind, outcome_text};
 use crate::protocol::view::DescribeMessage;
-use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
+use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange, violation};
 use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Ballot, Kind, Message, MultiPaxos, Note, SlotId, Slots};
 use crate::quorum::majority;
@@ -174,8 +174,10 @@ fn one_value_per_slot(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>
     for (slot, digest) in past.new_slots(learned, change.node) {
         if past.chosen.get(slot).is_some_and(|known| *known != digest) {
             let id = change.node;
-            let found =
-                Contradiction::new(format_args!("{id} and another process learn different commands for slot {slot}"));
+            let found = change.contradiction(violation!(
+                "learned-differently"(node = id, slot),
+                "{node} and another process learn different commands for slot {slot}"
+            ));
             return Err(add_different_commands(found, change, slot, digest));
         }
     }
@@ -232,9 +234,11 @@ fn same_outcomes(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> 
         let known = past.outcomes.get(slot);
         if known.is_some_and(|known| *known != StableHasher::of(outcome)) && found.is_ok() {
             let id = change.node;
+            let error = error_kind(outcome);
             let outcome = outcome_text(outcome);
-            let why = Contradiction::new(format_args!(
-                "the result of slot {slot} is `{outcome}` at {id}, but another process has a different result"
+            let why = change.contradiction(violation!(
+                "results-differ"(node = id, slot, outcome, error),
+                "the result of slot {slot} is `{outcome}` at {node}, but another process has a different result"
             ));
             let why = why.has(id, slot.0, format_args!("result `{outcome}`"));
             found = Err(why.was(slot.0, format_args!("a different result at the first process that applied it")));
@@ -251,7 +255,10 @@ fn in_order(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> Check
     let mut found = Ok(());
     for_each_applied(change, &mut |slot, _| {
         if slot != last.next() && found.is_ok() {
-            let why = Contradiction::new(format_args!("{id} applies slot {slot} after slot {last}"));
+            let why = change.contradiction(violation!(
+                "slot-out-of-order"(node = id, slot, last),
+                "{node} applies slot {slot} after slot {last}"
+            ));
             let why = why.has(id, slot.0, format_args!("applied now"));
             found = Err(why.has(id, last.0, format_args!("applied before")));
         }
@@ -266,7 +273,10 @@ fn promises_kept(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> 
     let now = acceptor.promised;
     if earlier > now {
         let id = change.node;
-        let found = Contradiction::new(format_args!("{id} has promised {earlier}, but its promise is now only {now}"));
+        let found = change.contradiction(violation!(
+            "promise-broken"(node = id, earlier, ballot = now),
+            "{node} has promised {earlier}, but its promise is now only {ballot}"
+        ));
         let found = found.has(id, 0, format_args!("has promised {now}"));
         return Err(found.has(id, 0, format_args!("has promised {earlier}, before")));
     }
@@ -290,9 +300,9 @@ fn chosen_on_quorum(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
         if holders.len() < majority(u32::from(config.acceptors)) {
             let id = change.node;
             let all = config.acceptors;
-            let found = Contradiction::new(format_args!(
-                "{id} learns a command for slot {slot} that only {} of {all} acceptors have on disk",
-                holders.len()
+            let found = change.contradiction(violation!(
+                "learned-without-majority"(node = id, slot, count = holders.len(), all),
+                "{node} learns a command for slot {slot} that only {count} of {all} acceptors have on disk"
             ));
             let command = chosen_at(change, id, slot).map_or(String::new(), |request| request.command.to_string());
             let mut found = found.has(id, slot.0, format_args!("learns {command}"));
@@ -328,8 +338,10 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
             // Not every message has a label.
             let told = format!("{} {}", message.kind(), message.view().label);
             let told = told.trim_end();
-            let why =
-                Contradiction::new(format_args!("{me} sends {to} a message that does not match its disk: {told}"));
+            let why = change.contradiction(violation!(
+                "sent-before-disk"(node = me, to, message = told.to_string()),
+                "{node} sends {to} a message that does not match its disk: {message}"
+            ));
             let why = why.has(me, slot_of(message), format_args!("on disk: promised {}", disk.promised));
             found = Err(why.has(to, 0, format_args!("is sent {told}")));
         }

@@ -3,7 +3,7 @@
 use super::evidence::add_first_difference;
 use super::parts::{APPLIED, COMMIT, LEADERSHIP, LOG, NEW_ENTRIES};
 use super::{InvariantState, LogEnd, NO_SLOT, UNKNOWN_DIGEST, has_prefix, new_entries};
-use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
+use crate::protocol::{CheckResult, Invariant, NodeChange, violation};
 use crate::raft::Raft;
 use crate::types::LogIndex;
 
@@ -55,12 +55,18 @@ fn election_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
 
     let other_still_leads =
         change.nodes.iter().flatten().any(|peer| peer.id == other && peer.term == term && peer.is_leader());
-    let (contradiction, other_leads) = if other_still_leads {
-        (Contradiction::new(format_args!("{other} and {id} both lead term {term}")), "leads")
+    let (sentence, other_leads) = if other_still_leads {
+        (violation!("two-leaders"(node = id, other, term), "{other} and {node} both lead term {term}"), "leads")
     } else {
-        (Contradiction::new(format_args!("{id} leads term {term}, but {other} led it before")), "led")
+        (
+            violation!(
+                "term-led-before"(node = id, other, term),
+                "{node} leads term {term}, but {other} led it before"
+            ),
+            "led",
+        )
     };
-    let contradiction = contradiction.has(id, NO_SLOT, format_args!("leads term {term}"));
+    let contradiction = change.contradiction(sentence).has(id, NO_SLOT, format_args!("leads term {term}"));
     Err(contradiction.has(other, NO_SLOT, format_args!("{other_leads} term {term}")))
 }
 
@@ -77,9 +83,9 @@ fn leader_append_only(past: &InvariantState, change: &NodeChange<'_, Raft>) -> C
     if has_prefix(&node.log, last, digest) {
         return Ok(());
     }
-    let found = Contradiction::new(format_args!(
-        "{} leads term {}, but has changed or deleted some of its first {last} entries",
-        node.id, node.term
+    let found = change.contradiction(violation!(
+        "leader-changed-log"(node = node.id, term = node.term, last),
+        "{node} leads term {term}, but has changed or deleted some of its first {last} entries"
     ));
     let earlier_digest = |index| if index == last { digest } else { UNKNOWN_DIGEST };
     Err(add_first_difference(found, change, node.id, last, &earlier_digest))
@@ -100,8 +106,9 @@ fn log_matching(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckRe
         // The entry is new, so a digest that is known for its index and term must be a different one.
         if let Some(other_digest) = past.prefix(index, term) {
             let id = node.id;
-            let found = Contradiction::new(format_args!(
-                "{id} and another node both have entry {index} of term {term}, but different entries before it"
+            let found = change.contradiction(violation!(
+                "logs-differ"(node = id, index, term),
+                "{node} and another node both have entry {index} of term {term}, but different entries before it"
             ));
             let earlier_digest = |at| if at == index { other_digest } else { UNKNOWN_DIGEST };
             return Err(add_first_difference(found, change, id, index, &earlier_digest));
@@ -119,8 +126,10 @@ fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
     // Entries that were committed in earlier terms must be in this leader's log.
     let last = LogIndex(past.committed_before(term));
     if !has_prefix(&node.log, last, past.committed_digest(last)) {
-        let found =
-            Contradiction::new(format_args!("{id} leads term {term} without the committed entries up to {last}"));
+        let found = change.contradiction(violation!(
+            "leader-lacks-entries"(node = id, term, last),
+            "{node} leads term {term} without the committed entries up to {last}"
+        ));
         return Err(add_first_difference(found, change, id, last, &|index| past.committed_digest(index)));
     }
     // Entries that this leader commits now must be in the logs of leaders of later terms.
@@ -132,9 +141,9 @@ fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
     let later_leaders = change.nodes.iter().flatten().filter(|other| other.is_leader() && other.term > term);
     for later in later_leaders {
         if !has_prefix(&later.log, index, digest) {
-            let found = Contradiction::new(format_args!(
-                "{id} commits entry {index} in term {term}, but {}, the leader of term {}, does not have it",
-                later.id, later.term
+            let found = change.contradiction(violation!(
+                "later-leader-lacks-entry"(node = id, index, term, other = later.id, later_term = later.term),
+                "{node} commits entry {index} in term {term}, but {other}, the leader of term {later_term}, does not have it"
             ));
             let digest = |at| node.log.digest_at(at).unwrap_or(UNKNOWN_DIGEST);
             return Err(add_first_difference(found, change, later.id, index, &digest));
@@ -149,16 +158,22 @@ fn state_machine_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) ->
     // It is enough to compare the last entry that both sides have, because its digest covers all earlier ones.
     let applied = node.applied.min(LogIndex(past.applied.len() as u64));
     if !has_prefix(&node.log, applied, past.applied_digest(applied)) {
-        let found = format_args!("{} and another node have applied different entries up to {applied}", node.id);
+        let found = change.contradiction(violation!(
+            "applied-differently"(node = node.id, index = applied),
+            "{node} and another node have applied different entries up to {index}"
+        ));
         let digest = |index| past.applied_digest(index);
-        return Err(add_first_difference(Contradiction::new(found), change, node.id, applied, &digest));
+        return Err(add_first_difference(found, change, node.id, applied, &digest));
     }
     let committed = node.commit.min(past.last_committed());
     // If all committed entries are applied, they were just compared.
     if committed != applied && !has_prefix(&node.log, committed, past.committed_digest(committed)) {
-        let found = format_args!("{} and another node have committed different entries up to {committed}", node.id);
+        let found = change.contradiction(violation!(
+            "committed-differently"(node = node.id, index = committed),
+            "{node} and another node have committed different entries up to {index}"
+        ));
         let digest = |index| past.committed_digest(index);
-        return Err(add_first_difference(Contradiction::new(found), change, node.id, committed, &digest));
+        return Err(add_first_difference(found, change, node.id, committed, &digest));
     }
     Ok(())
 }

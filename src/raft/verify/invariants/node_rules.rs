@@ -5,7 +5,7 @@ use super::parts::{APPLIED, COMMIT, LEADERSHIP, LOG, NEW_ENTRIES, NOTED, PROGRES
 use super::{InvariantState, LogEnd, NO_SLOT, SentRequest, UNKNOWN_DIGEST, has_prefix, new_entries};
 use crate::kv::Read;
 use crate::protocol::view::DescribeMessage;
-use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
+use crate::protocol::{CheckResult, Invariant, NodeChange, violation};
 use crate::raft::membership::MembersSince;
 use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::Role;
@@ -88,7 +88,11 @@ fn vote_once(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResul
     if term != seen.disk_term || before == now {
         return Ok(());
     }
-    Err(Contradiction::new(format_args!("{id} votes for {now} in term {term}, but has already voted for {before}"))
+    let found = change.contradiction(violation!(
+        "second-vote"(node = id, candidate = now, other = before, term),
+        "{node} votes for {candidate} in term {term}, but has already voted for {other}"
+    ));
+    Err(found
         .has(id, NO_SLOT, format_args!("votes for {now} in term {term}"))
         .has(before, NO_SLOT, format_args!("has {id}'s vote in term {term}"))
         .has(now, NO_SLOT, format_args!("has {id}'s vote in term {term}")))
@@ -102,8 +106,10 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
     let disk_term = change.context.disk(change.node).term;
     let old_disk_term = past.nodes[change.node.index()].disk_term;
     if disk_term < old_disk_term {
-        let found =
-            Contradiction::new(format_args!("the term on {id}'s disk falls from {old_disk_term} to {disk_term}"));
+        let found = change.contradiction(violation!(
+            "disk-term-falls"(node = id, old_term = old_disk_term, term = disk_term),
+            "the term on {node}'s disk falls from {old_term} to {term}"
+        ));
         let found = found.has(id, NO_SLOT, format_args!("term {disk_term}"));
         return Err(found.has(id, NO_SLOT, format_args!("term {old_disk_term}, before")));
     }
@@ -113,8 +119,9 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
     let last_term = node.log.last_term();
     if disk_term > term || last_term > term {
         let last = node.log.last_index();
-        let found = Contradiction::new(format_args!(
-            "{id} is in term {term}, but its disk is in term {disk_term} and its last entry is of term {last_term}"
+        let found = change.contradiction(violation!(
+            "term-behind"(node = id, term, disk_term, last_term),
+            "{node} is in term {term}, but its disk is in term {disk_term} and its last entry is of term {last_term}"
         ));
         let found = found.has(id, NO_SLOT, format_args!("in term {term}, on disk {disk_term}"));
         return Err(found.has(id, last.0, format_args!("{}", entry_text(&node.log, last))));
@@ -122,19 +129,20 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
 
     // Older entries were checked when they were new.
     let has_new_entries = change.parts & NEW_ENTRIES != 0 && !past.knows_log(node);
-    if has_new_entries { new_entries_in_term_order(past, node) } else { Ok(()) }
+    if has_new_entries { new_entries_in_term_order(past, change, node) } else { Ok(()) }
 }
 
 /// No entry that is new in this node's log has a lower term than the entry before it.
-fn new_entries_in_term_order(past: &InvariantState, node: &Raft) -> CheckResult {
+fn new_entries_in_term_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: &Raft) -> CheckResult {
     let id = node.id;
     for (index, term, _) in new_entries(past, node) {
         let previous = LogIndex(index.0.saturating_sub(1));
         if let Some(previous_term) = node.log.term_at(previous)
             && previous_term > term
         {
-            let found = Contradiction::new(format_args!(
-                "{id}'s entry {index} is of term {term}, but the entry before it is of term {previous_term}"
+            let found = change.contradiction(violation!(
+                "entry-term-falls"(node = id, index, term, previous_term),
+                "{node}'s entry {index} is of term {term}, but the entry before it is of term {previous_term}"
             ));
             let found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
             return Err(found.has(id, previous.0, format_args!("{}", entry_text(&node.log, previous))));
@@ -151,12 +159,16 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     // A crash resets what was last seen, so a restart may lower both indexes.
     let before = past.last_seen(node);
     if commit < before.commit || applied < before.applied {
-        let found = Contradiction::new(format_args!(
-            "{id} has commitIndex {commit} and lastApplied {applied}: less than before"
-        ))
-        .has(id, NO_SLOT, format_args!("commit {commit}, applied {applied}"))
-        .has(id, NO_SLOT, format_args!("commit {}, applied {}, before", before.commit, before.applied));
-        return Err(found);
+        let found = change.contradiction(violation!(
+            "indexes-fall"(node = id, commit, applied),
+            "{node} has commitIndex {commit} and lastApplied {applied}: less than before"
+        ));
+        let found = found.has(id, NO_SLOT, format_args!("commit {commit}, applied {applied}"));
+        return Err(found.has(
+            id,
+            NO_SLOT,
+            format_args!("commit {}, applied {}, before", before.commit, before.applied),
+        ));
     }
     if applied != before.applied {
         applied_in_order(past, change, node)?;
@@ -168,13 +180,16 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     if compacted <= snapshot && snapshot <= applied && applied <= commit && commit <= last {
         return Ok(());
     }
-    Err(Contradiction::new(format_args!(
-        "{id}'s indexes are out of order: compacted {compacted}, snapshot {snapshot}, applied {applied}, \
+    let found = change.contradiction(violation!(
+        "indexes-out-of-order"(node = id, compacted, snapshot, applied, commit, last),
+        "{node}'s indexes are out of order: compacted {compacted}, snapshot {snapshot}, applied {applied}, \
          commitIndex {commit}, last {last}"
+    ));
+    Err(found.has(id, applied.0, format_args!("applied")).has(id, commit.0, format_args!("commitIndex")).has(
+        id,
+        last.0,
+        format_args!("last"),
     ))
-    .has(id, applied.0, format_args!("applied"))
-    .has(id, commit.0, format_args!("commitIndex"))
-    .has(id, last.0, format_args!("last")))
 }
 
 /// Whether the node has applied one entry after another in this step, starting after the last one. A snapshot may have
@@ -188,7 +203,10 @@ fn applied_in_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: 
         // Only the first violation is reported.
         if !is_next && !skips_only_snapshot && found.is_ok() {
             let id = node.id;
-            let why = Contradiction::new(format_args!("{id} applies entry {index} after entry {last}"));
+            let why = change.contradiction(violation!(
+                "entry-out-of-order"(node = id, index, last),
+                "{node} applies entry {index} after entry {last}"
+            ));
             let why = why.has(id, index.0, format_args!("applied: {}", entry_text(&node.log, index)));
             found = Err(why.has(id, last.0, format_args!("applied before: {}", entry_text(&node.log, last))));
         }
@@ -216,8 +234,10 @@ fn own_term_commit(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
             let id = node.id;
             let leads = node.term;
             let index = node.commit;
-            let found =
-                Contradiction::new(format_args!("{id} leads term {leads}, but commits entry {index} of term {term}"));
+            let found = change.contradiction(violation!(
+                "old-entry-committed"(node = id, term = leads, index, old_term = term),
+                "{node} leads term {term}, but commits entry {index} of term {old_term}"
+            ));
             let found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
             Err(found.has(id, NO_SLOT, format_args!("leads term {leads}")))
         }
@@ -254,9 +274,9 @@ fn committed_on_quorum(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
     }
 
     let holders = holders_among(members);
-    let found = Contradiction::new(format_args!(
-        "{} commits entry {index} without a majority of `{members}` (on disk at: {holders})",
-        node.id
+    let found = change.contradiction(violation!(
+        "committed-without-majority"(node = node.id, index, members, holders = holders.to_string()),
+        "{node} commits entry {index} without a majority of `{members}` (on disk at: {holders})"
     ));
     let mut found = found.has(node.id, index.0, format_args!("commits {}", entry_text(&node.log, index)));
     for id in members.electorate().minus(holders).iter().filter(|id| exists(*id)) {
@@ -275,8 +295,10 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, Raft>) -> Che
             // Not every message has a label.
             let told = format!("{} {}", message.kind(), message.view().label);
             let told = told.trim_end();
-            let why =
-                Contradiction::new(format_args!("{me} sends {to} a message that does not match its disk: {told}"));
+            let why = change.contradiction(violation!(
+                "sent-before-disk"(node = me, to, message = told.to_string()),
+                "{node} sends {to} a message that does not match its disk: {message}"
+            ));
             let term = disk.term;
             let last = disk.log.last_index();
             let vote = disk.vote.map_or("no vote".to_string(), |id| format!("voted for {id}"));
@@ -341,8 +363,9 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, position: usize, peer
     // `nextIndex` is not used while a snapshot is being sent.
     let is_next_valid = next > matched || matches!(peer.state, ProgressState::Snapshot { .. });
     if !is_next_valid || matched > last {
-        let found = Contradiction::new(format_args!(
-            "{me} has an impossible matchIndex {matched} for {id}: nextIndex is {next}, and the last entry is {last}"
+        let found = change.contradiction(violation!(
+            "impossible-match"(node = me, other = id, matched, next, last),
+            "{node} has an impossible matchIndex {matched} for {other}: nextIndex is {next}, and the last entry is {last}"
         ));
         let found = found.has(me, last.0, format_args!("last entry"));
         return Err(found.has(id, NO_SLOT, format_args!("matchIndex {matched}, nextIndex {next} at {me}")));
@@ -356,8 +379,9 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, position: usize, peer
     // A leader of a later term may rightly have replaced the entries.
     let is_in_later_term = disk.term > node.term;
     if !is_in_later_term && !has_on_disk(disk, matched, digest) {
-        let found = Contradiction::new(format_args!(
-            "{me} believes that {id} has its entries up to {matched}, but {id} does not have them on disk"
+        let found = change.contradiction(violation!(
+            "wrong-match"(node = me, other = id, matched),
+            "{node} believes that {other} has its entries up to {matched}, but {other} does not have them on disk"
         ));
         let found = found.has(me, matched.0, format_args!("{}", entry_text(&node.log, matched)));
         return Err(found.has(id, matched.0, format_args!("on disk: {}", entry_text(&disk.log, matched))));
@@ -375,8 +399,9 @@ fn one_change(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResu
         && let Some(entry) = node.log.get(defined_at)
         && entry.members() != Some(&members)
     {
-        let found = Contradiction::new(format_args!(
-            "{id} uses the members `{members}` of entry {defined_at}, but this entry has other members"
+        let found = change.contradiction(violation!(
+            "wrong-members"(node = id, members, index = defined_at),
+            "{node} uses the members `{members}` of entry {index}, but this entry has other members"
         ));
         let found = found.has(id, NO_SLOT, format_args!("uses {members}"));
         return Err(found.has(id, defined_at.0, format_args!("{}", entry_text(&node.log, defined_at))));
@@ -396,8 +421,9 @@ fn one_change(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResu
         return Ok(());
     }
 
-    let mut found = Contradiction::new(format_args!(
-        "{id} is leader with more than one membership change after the last committed entry {committed}"
+    let mut found = change.contradiction(violation!(
+        "overlapping-changes"(node = id, committed),
+        "{node} is leader with more than one membership change after the last committed entry {committed}"
     ));
     for index in (committed.0 + 1..=defined_at.0).map(LogIndex) {
         if node.log.get(index).is_some_and(|entry| entry.members().is_some()) {
@@ -422,8 +448,9 @@ fn fresh_reads(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckRes
         }
         let me = change.node;
         let command = &request.command;
-        let why = Contradiction::new(format_args!(
-            "{me} answers `{command}` of {client} as of entry {index}, but entry {committed} was committed before \
+        let why = change.contradiction(violation!(
+            "stale-read"(node = me, command, client, index, committed),
+            "{node} answers `{command}` of {client} as of entry {index}, but entry {committed} was committed before \
              {client} asked"
         ));
         let why = why.has(me, index.0, format_args!("`{command}` is answered here"));

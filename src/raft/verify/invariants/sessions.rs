@@ -3,7 +3,7 @@
 
 use super::parts::APPLIED;
 use super::{ExecutedRequest, InvariantState};
-use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange};
+use crate::protocol::{CheckResult, Invariant, NodeChange, violation};
 use crate::raft::{Applied, Content, Note, Raft};
 use crate::types::{ClientId, LogIndex};
 
@@ -52,8 +52,9 @@ fn check(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
         }
         if seq <= last_seq && found.is_ok() {
             let id = node.id;
-            let why = Contradiction::new(format_args!(
-                "{id} applies request {seq} of {client} at entry {index}, but request {last_seq} was applied at entry \
+            let why = change.contradiction(violation!(
+                "applied-twice"(node = id, client, request = seq, index, last_request = last_seq, last_index),
+                "{node} applies request {request} of {client} at entry {index}, but request {last_request} was applied at entry \
                  {last_index}"
             ));
             let why = why.has(id, index.0, format_args!("request {seq} of {client}"));

@@ -1,4 +1,4 @@
-// The translations of the guarantees and of their violations.
+// The translations of the guarantees, of their violations, and of the gaps in their checks.
 
 import { defineExtracted } from '#messages';
 
