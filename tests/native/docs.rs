@@ -127,9 +127,9 @@ mod bugs {
     /// The group in which Break it lists a bug. That list is the only record of a bug's topic, because the public
     /// [`Bug`] can't get a field for it.
     fn group_of(bug: &Bug) -> &'static str {
-        let rules = include_str!("../../www/views/break-it/rules.js");
+        let rules = include_str!("../../www/views/break-it/texts.js");
         let Some((before_bug, _)) = rules.split_once(&format!(" {}: ", bug.name)) else {
-            panic!("add {} to www/views/break-it/rules.js", bug.name);
+            panic!("add {} to www/views/break-it/texts.js", bug.name);
         };
         let group = before_bug.lines().rev().find_map(|line| line.strip_suffix(": {")).expect("a group");
         let group = group.trim().trim_matches('\'');

@@ -1,5 +1,5 @@
 // What follows the text of a lesson: its exercises, the switches for its rules, and the result of the exam.
-import { RULES } from '../../www/views/break-it/rules.js';
+import { wordedRules } from '../../www/views/break-it/rules.js';
 import { addressOf, exerciseHtml, withoutNeedlessLogs } from '../../www/teaching/course/exercise-html.js';
 import { joinSentences } from '../../www/core/model/punctuation.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
@@ -13,9 +13,6 @@ export const parsePractice = (practice = '') =>
     .filter(Boolean)
     .map((text) => text.split(' '))
     .map(([kind, level, seed]) => ({ kind, level: Number(level), seed: Number(seed) }));
-
-/** The label of each switch in “Break it”, by the name of its bug. @type {Record<string, string | undefined>} */
-const SWITCHES = Object.assign({}, ...Object.values(RULES).flatMap((groups) => Object.values(groups)));
 
 /** @param {string} [bugs] `forget_vote restart-voter, no_sessions` */
 export const parseBugs = (bugs = '') =>
@@ -62,8 +59,6 @@ export function exercisesHtml(practice, all, { tag, texts }) {
 }
 
 /**
- * “Break it” exists only in English.
- *
  * @param {string | undefined} bugs
  * @param {string} root the way to the page
  * @param {import('./book.mjs').Edition} edition
@@ -73,8 +68,9 @@ export function switchesHtml(bugs, root, { tag, texts }) {
   const all = parseBugs(bugs);
   if (all.length === 0) return '';
   const items = all.map(({ bug, test }) => {
-    if (!SWITCHES[bug]) throw new Error(`Unknown bug "${bug}": expected a name from docs/bugs.md.`);
-    const link = `<a href="${root}?view=break&amp;bug=${bug}" lang="en">${SWITCHES[bug]}</a>`;
+    const label = wordedRules(tag).find(({ name }) => name === bug)?.rule;
+    if (!label) throw new Error(`Unknown bug "${bug}": expected a name from docs/bugs.md.`);
+    const link = `<a href="${root}?view=break&amp;bug=${bug}">${label}</a>`;
     return `<li>${link}${test ? ` · ${breaking.test({ name: `<code>${test}</code>` })}` : ''}</li>`;
   });
   const command = `<a href="${root}docs/test-your-raft.html"><code>raft-playground test</code></a>`;

@@ -5,10 +5,11 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Session } from '../core/session/session.js';
 import { clusterWithout } from '../views/break-it/bug-runs.js';
-import { scenarioOf, seekVerdict, verdictFinder } from '../views/break-it/counterexample.js';
-import { RULES, listRules } from '../views/break-it/rules.js';
+import { localRunTitle, scenarioOf, seekVerdict, verdictFinder } from '../views/break-it/counterexample.js';
+import { listRules, wordedRules } from '../views/break-it/rules.js';
 import { smallCluster } from '../views/break-it/search.js';
 import { asSentence, brokenTitle } from '../views/break-it/words.js';
+import { violationValues, wordViolation } from '../core/texts/violations.js';
 import * as fast from '../pkg/fast/fast.js';
 import { Scenes } from '../views/story/scenes.js';
 import { openText, wasm } from './packages.js';
@@ -52,9 +53,11 @@ async function stepThrough(scenes) {
 
 test('each bug of each protocol has a rule, and each rule a bug', () => {
   for (const { protocol } of wasm.protocols()) {
-    const worded = Object.values(RULES[protocol] ?? {}).flatMap(Object.keys);
+    const worded = wordedRules('en')
+      .filter((rule) => rule.protocol === protocol)
+      .map(({ name }) => name);
     const bugs = wasm.bugs(protocol).map(({ name }) => name);
-    assert.deepEqual(worded.sort(), bugs.sort(), 'word the rule in www/views/break-it/rules.js');
+    assert.deepEqual(worded.sort(), bugs.sort(), 'word the rule in www/views/break-it/texts.js');
   }
   assert.equal(new Set(rules.map(({ rule }) => rule)).size, rules.length);
 });
@@ -86,6 +89,33 @@ test('the recorded run of each bug plays up to the guarantee that the bug breaks
     if (rule.protocol !== 'raft') assert.doesNotMatch(verdict.sentence, /\bn\d|process/, rule.name);
     session.close();
   }
+});
+
+test('each violation in a recorded run has a kind, in the view and in the checks', async () => {
+  for (const rule of rules.filter(({ breaks }) => breaks !== 'liveness')) {
+    const session = await open(recorded(rule));
+    await session.travel('scene');
+    const violations = [session.view.violation, ...session.invariants().flatMap(({ violation }) => violation ?? [])];
+    for (const { kind, values, text } of violations) assert.ok(kind && values, `${rule.name}: ${text}`);
+    session.close();
+  }
+});
+
+test('a violation is translated by its kind, and one without a kind keeps its text', () => {
+  const values = { node: 'n1', command: 'get c1', client: 'c2', index: 1, committed: 2 };
+  const translated = wordViolation(violationValues({ text: 'English', kind: 'stale-read', values }), 'de');
+  assert.match(translated, /^n1 beantwortet c1=\? von Client 2 /);
+  assert.equal(wordViolation(violationValues({ text: 'n1 counts to 4' }), 'de'), 'n1 counts to 4');
+});
+
+test('a run is stored in English, and its title and verdict are translated for display', async () => {
+  const rule = ruleOf('priority_never_decays');
+  const session = await open(recorded(rule));
+  await seekVerdict(session);
+  assert.equal(localRunTitle(session, [rule], 'de'), 'Ohne „Nicht ewig auf der Priorität bestehen“');
+  assert.equal(localRunTitle(session, [], 'de'), undefined);
+  assert.equal(verdictFinder(session, 'de')().sentence, 'Kein Server führt, obwohl n3 eine Mehrheit erreicht.');
+  session.close();
 });
 
 /** A write as the page shows it. */

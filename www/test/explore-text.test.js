@@ -31,21 +31,21 @@ const createStatus = (special) => ({
 test('bounds start with the defaults of the protocol', () => {
   const { epochs, crashes, states, search } = bounds;
   assert.deepEqual([epochs, crashes, states, search], ['1', '0', String(STATE_LIMITS[1]), 'breadth']);
-  assert.equal(describeBounds(LIMITS, bounds), 'more terms: 1');
+  assert.equal(describeBounds(LIMITS, bounds, 'en'), 'more terms: 1');
 });
 
 test('bounds fit into one line', () => {
   const chosen = { ...bounds, crashes: '2', in_order: 'true', late: 'false', depth: '12', may: 'heal' };
   assert.equal(
-    describeBounds(LIMITS, chosen),
+    describeBounds(LIMITS, chosen, 'en'),
     'more terms: 1, crashes: 2, links in order, no late messages, at most 12 steps, once each: heal',
   );
-  assert.equal(describeBounds(LIMITS, { ...bounds, epochs: '0' }), 'only messages in flight');
+  assert.equal(describeBounds(LIMITS, { ...bounds, epochs: '0' }, 'en'), 'only messages in flight');
 });
 
 test('the result says how much was explored', () => {
   const describe = (/** @type {Partial<JobStatus>} */ special, isRunning = false, chosen = bounds) =>
-    Object.values(describeResult(createStatus(special), isRunning, chosen)).join(' ');
+    Object.values(describeResult(createStatus(special), isRunning, chosen, 'en')).join(' ');
   assert.match(describe({ status: 'exhausted', states: 1 }), /^No failure in all 1 state /);
   assert.match(describe({ status: 'exhausted', states: 1491 }), /all 1,491 states within these bounds/);
   assert.match(describe({ status: 'full', states: 100_004 }), /^At the limit: .*100,004 states/);
@@ -57,17 +57,20 @@ test('the result says how much was explored', () => {
 
 test('a search by depth with a limit may miss states', () => {
   const describe = (/** @type {Record<string, string>} */ chosen) =>
-    describeResult(createStatus({ status: 'exhausted' }), false, { ...bounds, ...chosen }).rest;
+    describeResult(createStatus({ status: 'exhausted' }), false, { ...bounds, ...chosen }, 'en').rest;
   assert.match(describe({ search: 'depth', depth: '9' }), /may miss some/);
   assert.match(describe({ depth: '9' }), /^in all/);
 });
 
 test('the progress has a value for each part', () => {
-  const parts = Object.fromEntries(describeProgress(createStatus({ states: 12_345 }), 34_567));
+  const parts = Object.fromEntries(describeProgress(createStatus({ states: 12_345 }), 34_567, 'en'));
   assert.deepEqual(
     [parts.states, parts['per second'], parts.memory, parts.depth],
     ['12,345 of at most 1,000,000', '35,000', '3 MB', '3 steps'],
   );
-  assert.equal(Object.fromEntries(describeProgress(createStatus(), undefined))['per second'], '–');
-  assert.deepEqual([1, 1_250_000_000].map(formatMemory), ['1 MB', '1,250 MB']);
+  assert.equal(Object.fromEntries(describeProgress(createStatus(), undefined, 'en'))['per second'], '–');
+  assert.deepEqual(
+    [1, 1_250_000_000].map((bytes) => formatMemory(bytes, 'en')),
+    ['1 MB', '1,250 MB'],
+  );
 });

@@ -19,7 +19,7 @@
 // 4. Save the printed scenario, without its `expect violation`, as `src/host/bug_runs/NAME.toml`, where `run bug/NAME`
 //    finds it. Keep its `format` line, so that later rules don't change the run. Edit it so that the bug damages a
 //    write such as `x=1`, unless `www/test/break.test.js` exempts that invariant.
-// 5. In `www/views/break-it/rules.js`, describe the rule that the bug breaks, in the group for its topic. The group
+// 5. In `www/views/break-it/texts.js`, describe the rule that the bug breaks, in the group for its topic. The group
 //    decides where both Break it and `docs/bugs.md` list the bug.
 // 6. Regenerate `docs/bugs.md`, and run `cargo test bug`. The fuzzer must find the bug within 1,000 seeds
 //    (`tests/native/aimed_faults.rs`).

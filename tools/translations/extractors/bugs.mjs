@@ -1,4 +1,4 @@
-// What each bug that can be injected does, from the simulation's catalog.
+// What each bug that can be injected does, and the limits of an exploration, from the simulation.
 
 /** @import { Wasm } from '../../../www/core/session/wasm.js' */
 /** @import { Message } from '../po-files.mjs' */
@@ -7,7 +7,7 @@
  * @param {Wasm} wasm
  * @returns {Message[]}
  */
-export const extract = (wasm) =>
+const bugs = (wasm) =>
   wasm.protocols().flatMap(({ protocol, title }) =>
     wasm.bugs(protocol).map(({ name, sentence }) => ({
       key: name,
@@ -16,3 +16,25 @@ export const extract = (wasm) =>
       note: `What goes wrong with this bug in ${title}. Write "server" for "node".`,
     })),
   );
+
+/**
+ * @param {Wasm} wasm
+ * @returns {Message[]}
+ */
+function limits(wasm) {
+  const note = 'A limit of an exploration. Its label stands after a field for a number, and before ": 2" in a summary.';
+  const messages = wasm.protocols().flatMap(({ protocol, epoch }) =>
+    wasm.explore_options(protocol).limits.flatMap(({ name, label, sentence }) => {
+      // This limit is worded with the protocol's own name for an epoch.
+      const key = `limit.${name === 'epochs' ? epoch : name}`;
+      return [
+        { key: `${key}.label`, english: label, values: [], note },
+        { key: `${key}.sentence`, english: sentence, values: [], note },
+      ];
+    }),
+  );
+  return messages.filter(({ key }, at) => messages.findIndex((first) => first.key === key) === at);
+}
+
+/** @param {Wasm} wasm */
+export const extract = (wasm) => [...bugs(wasm), ...limits(wasm)];

@@ -38,6 +38,8 @@ export class Views {
   #scenes;
   /** Those that have been open. @type {Map<ViewName, Promise<{ setVisible(isVisible: boolean): unknown } | void>>} */
   #views = new Map();
+  /** Break it, once it has loaded. It translates the titles that it gives. @type {{ runTitle?: string } | undefined} */
+  #breakView;
   #query = new URLSearchParams(location.search);
   #hasRunLink = location.hash.startsWith('#v');
   /** @type {import('../../teaching/lecture/lecture.js').Lecture | undefined} */
@@ -452,7 +454,8 @@ export class Views {
     const protocolTitle = () => localVocabulary(vocabulary, tag).title;
     // A title can give away the answer to a question.
     if (this.#stage.isVisible && this.#stage.hidesVerdicts) return protocolTitle();
-    return translate(scenes && 'title' in scenes ? scenes.title : scenario.title) || protocolTitle();
+    if (scenes && 'title' in scenes) return translate(scenes.title) || protocolTitle();
+    return (this.#breakView?.runTitle ?? translate(scenario.title)) || protocolTitle();
   }
 
   /**
@@ -492,7 +495,9 @@ export class Views {
         import('../../views/break-it/break.js').then(withTexts),
         loadLateStyles(),
       ]);
-      return openBreak(this.#app, page);
+      const breakView = await openBreak(this.#app, page);
+      this.#breakView = breakView;
+      return breakView;
     }
     const [{ openLab }] = await Promise.all([
       import('../../views/lab/lab.js').then(withTexts),

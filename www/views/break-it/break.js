@@ -1,25 +1,30 @@
 // Break it: the visitor switches off a rule, and watches a run in which a guarantee fails without it.
 
 import { html, nothing, render } from 'lit-html';
+import { joinSentences } from '../../core/model/punctuation.js';
 import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { replaceOptions } from '../../core/widgets/address.js';
 import { withCode } from '../../core/widgets/code.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { loadBreakStyles } from '../../core/widgets/styles.js';
 import { continueWithout, restartWithout } from './bug-runs.js';
-import { hasRecordedRun } from './counterexample.js';
+import { hasRecordedRun, localRunTitle } from './counterexample.js';
 import { RuleList } from './rule-list.js';
-import { listRules, rulesOffIn } from './rules.js';
+import { listRules, ruleLabel, rulesOffIn } from './rules.js';
 import { RunChooser } from './run-chooser.js';
 import { METHODS, methodSelect, searchButton, searchOptions } from './search-form.js';
 import { backgroundProgress, searchProgress } from './search-progress.js';
 import { Search } from './search.js';
+import { breakTexts } from './texts.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
 /** @typedef {import('../story/surroundings.js').Page} Page */
 /** @typedef {import('./rules.js').Rule} Rule */
 
-const MODES = { ...METHODS, hand: 'By hand' };
+/** @typedef {import('./search.js').Method | 'hand'} Mode */
+
+/** @type {Mode[]} */
+const MODES = [...METHODS, 'hand'];
 
 /**
  * @param {App} app
@@ -33,12 +38,12 @@ export async function openBreak(app, page) {
 class BreakView {
   #app;
   #page;
-  #root = Object.assign(document.createElement('div'), { className: 'break', lang: 'en' });
+  #root = Object.assign(document.createElement('div'), { className: 'break' });
   #rules;
-  #list = new RuleList(() => this.#render());
+  #list;
   #search;
   #runChooser;
-  /** @type {keyof typeof MODES} */
+  /** @type {Mode} */
   #mode = 'fuzz';
   /** Whether a rule stays off when the next one is switched off. */
   #allowsSeveral = false;
@@ -57,6 +62,7 @@ class BreakView {
     this.#app = app;
     this.#page = page;
     this.#rules = listRules(app.session.wasm);
+    this.#list = new RuleList(() => this.#render(), app.language.tag);
     this.#search = new Search(app, () => {
       this.#runChooser.update();
       this.#render();
@@ -68,6 +74,16 @@ class BreakView {
     app.addPanel('search', (request) => this.#takeRequest(request));
     // The browser may keep the page for Forward, with its workers.
     addEventListener('pagehide', () => this.#end());
+  }
+
+  get #texts() {
+    return breakTexts(this.#app.language.tag).view;
+  }
+
+  /** The title of the run in the reader's language, if Break it has given it one. */
+  get runTitle() {
+    const { session, language } = this.#app;
+    return localRunTitle(session, rulesOffIn(this.#rules, session), language.tag);
   }
 
   /** @param {boolean} isVisible */
@@ -97,7 +113,7 @@ class BreakView {
     if (off.length > 0 && !(hasRun && isOfAddress)) this.#switchTo(off);
     else this.#adoptRun();
     const unknown = names.find((name) => name !== 'none' && !named.some((rule) => rule.name === name));
-    if (unknown) this.#app.setFeedback('bugs', `Unknown bug “${unknown}”. Choose a rule from the list.`);
+    if (unknown) this.#app.setFeedback('bugs', this.#texts.unknownBug({ name: unknown }));
   }
 
   /**
@@ -175,7 +191,7 @@ class BreakView {
     if (isApplied && isExplored) this.#runChooser.playWhenFound(() => search.start());
   }
 
-  /** @param {keyof typeof MODES} mode */
+  /** @param {Mode} mode */
   #choose(mode) {
     const search = this.#search;
     this.#mode = mode;
@@ -206,13 +222,14 @@ class BreakView {
     root.toggleAttribute('data-waits', this.#runChooser.isWaiting);
     const focused = document.activeElement;
     const hadFocus = root.contains(focused);
+    const modeSelect = methodSelect(MODES, this.#mode, (mode) => this.#choose(mode), search.tag);
     render(
-      html`<section class="break-strip break-row search-progress" aria-label="Search" tabindex="-1">
+      html`<section class="break-strip break-row search-progress" aria-label=${this.#texts.search} tabindex="-1">
           ${this.#strip()}
         </section>
-        <section class="break-side" aria-label="Rules">
+        <section class="break-side" aria-label=${this.#texts.rules}>
           <div class="break-panel">${this.#switches()}${this.#options()}</div>
-          <div class="break-row">${methodSelect(MODES, this.#mode, (mode) => this.#choose(mode))}${this.#button()}</div>
+          <div class="break-row">${modeSelect}${this.#button()}</div>
         </section>`,
       root,
     );
@@ -238,7 +255,7 @@ class BreakView {
     const status = hasSearch ? drawProgress(search) : html`<span>${this.#hint()}</span>`;
     if (!runLabel) return status;
 
-    const offer = html`<button type="button" @click=${() => runChooser.playFound()}>Play it</button>`;
+    const offer = html`<button type="button" @click=${() => runChooser.playFound()}>${this.#texts.playFound}</button>`;
     return html`<strong role="status">${runLabel}</strong>
       <span class="break-row strip-aside">${status}${runChooser.hasOffer ? offer : nothing}</span>`;
   }
@@ -247,17 +264,15 @@ class BreakView {
   #describeShownRun() {
     const { session } = this.#app;
     const isChanged = session.view.timeline.undo !== undefined;
-    if (hasRecordedRun(session))
-      return isChanged ? 'You have changed a recorded run.' : 'You are watching a recorded run.';
-    return this.#runChooser.showsEarlierFind ? 'You are watching the run that was found before.' : undefined;
+    if (hasRecordedRun(session)) return isChanged ? this.#texts.changedRecorded : this.#texts.watchingRecorded;
+    return this.#runChooser.showsEarlierFind ? this.#texts.watchingEarlier : undefined;
   }
 
   #hint() {
-    const { length } = this.#search.rules;
-    if (this.#mode === 'hand') return 'The switches change this run. Cause the faults yourself.';
-    if (this.#mode === 'here') return 'The search tries all schedules from the moment on screen.';
-    if (length === 0) return 'All rules are on.';
-    return length === 1 ? `One rule is off: “${this.#search.rules[0].rule}”` : `${length} rules are off.`;
+    const { rules, tag } = this.#search;
+    if (this.#mode === 'hand') return this.#texts.byHand;
+    if (this.#mode === 'here') return this.#texts.fromHere;
+    return this.#texts.rulesOff({ count: rules.length, rule: rules[0] && ruleLabel(rules[0], tag) });
   }
 
   #switches() {
@@ -267,15 +282,15 @@ class BreakView {
     const check = (/** @type {MouseEvent} */ event) => {
       if (!event.ctrlKey && !event.metaKey && this.#app.show('check')) event.preventDefault();
     };
-    return html`<h2 tabindex="-1">Switch off a rule</h2>
-      <p class="muted">
-        ${this.#mode === 'hand' ? '' : 'A search finds a run that fails without it.'}
-        ${this.#allowsSeveral ? '' : 'Only one rule is off at a time.'}
-      </p>
+    const notes = [];
+    if (this.#mode !== 'hand') notes.push(this.#texts.searchFinds);
+    if (!this.#allowsSeveral) notes.push(this.#texts.onlyOne);
+    return html`<h2 tabindex="-1">${this.#texts.heading}</h2>
+      <p class="muted">${joinSentences(notes, this.#search.tag)}</p>
       ${this.#typedLogsNote()}
       ${this.#list.template(
         { rules, off: this.#search.rules, onSwitch },
-        html`<a href="?check" @click=${check}>Check your own history</a>`,
+        html`<a href="?check" @click=${check}>${this.#texts.checkHistory}</a>`,
       )}`;
   }
 
@@ -283,12 +298,13 @@ class BreakView {
   #typedLogsNote() {
     if (!this.#typedRun) return nothing;
     const { runId, script } = this.#typedRun;
+    const texts = this.#texts.typedLogs;
     if (runId === this.#app.session.runId) {
-      const note = this.#changesRun ? 'The switches act on your logs.' : 'This search starts without your logs.';
+      const note = this.#changesRun ? texts.kept : texts.dropped;
       return html`<p role="status">${note}</p>`;
     }
     const reopen = () => this.#app.open('bugs', script, { isPaused: true });
-    return html`<p><button type="button" @click=${reopen}>Back to your logs</button></p>`;
+    return html`<p><button type="button" @click=${reopen}>${texts.back}</button></p>`;
   }
 
   #options() {
@@ -297,15 +313,15 @@ class BreakView {
       this.#render();
     };
     return html`<details>
-      <summary>Search options and statistics</summary>
-      <label><input type="checkbox" @change=${toggle} /> Switch off several rules at once</label>
+      <summary>${this.#texts.options}</summary>
+      <label><input type="checkbox" @change=${toggle} /> ${this.#texts.several}</label>
       ${this.#mode === 'hand' ? nothing : searchOptions(this.#search, `${this.#app.id}-break`)}
     </details>`;
   }
 
   #button() {
     const restart = () => restartWithout(this.#app, this.#search.rules);
-    if (this.#mode === 'hand') return html`<button type="button" @click=${restart}>Restart</button>`;
+    if (this.#mode === 'hand') return html`<button type="button" @click=${restart}>${this.#texts.restart}</button>`;
     return searchButton(this.#search, (startSearch) => {
       this.#runChooser.playWhenFound(startSearch);
       this.#showStage();

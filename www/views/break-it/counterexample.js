@@ -2,7 +2,7 @@
 //
 // A script cannot say that its run is a shipped one, or that it stops making progress, and the public `Scenario` can
 // get no field for that. So `RECORDED` and `stuckAt` mark the title and the story. Stored links contain both marks, so
-// they must not be reworded.
+// they must not be reworded. Title and story are stored in English, and translated only for display.
 //
 // Other guarantees can break on the way, and the last line of a script can go on after the damage. So the run is told
 // up to the scene in which its own guarantee breaks.
@@ -12,7 +12,12 @@ import { isAccepted } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { displayName } from '../../core/model/selectors.js';
+import { localVocabulary } from '../../core/model/vocabulary.js';
+import { nameValues } from '../../core/texts/by-kind.js';
+import { guaranteeStatement, violationValues, wordViolation } from '../../core/texts/violations.js';
 import { describeHarm } from './harm.js';
+import { describeStuck } from './stuck-text.js';
+import { breakTexts } from './texts.js';
 import { asClause, asSentence, brokenTitle, runTitle } from './words.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */
@@ -20,7 +25,6 @@ import { asClause, asSentence, brokenTitle, runTitle } from './words.js';
 
 /** @typedef {{ scenario: string, invariant: string, isRecorded?: boolean }} Counterexample */
 
-const LIVENESS = 'While a majority can communicate, a leader should be elected and answer clients.';
 /** Ends the title of a shipped run, so that nobody takes it for the find of a search. */
 const RECORDED = ' (recorded run)';
 
@@ -72,35 +76,74 @@ export function scenarioOf(wasm, { scenario, invariant, isRecorded }, rules) {
 
 /**
  * @param {Session} session
+ * @param {Rule[]} rules that are off in its run
+ * @param {string} tag of a language
+ * @returns {string | undefined} undefined unless Break it has given the run its title
+ */
+export function localRunTitle(session, rules, tag) {
+  const { title } = session.scenario;
+  const isRecorded = hasRecordedRun(session);
+  const english = isRecorded ? title.slice(0, -RECORDED.length) : title;
+  const invariants = ['liveness', ...session.outline.lines.flatMap((line) => line.expected_violation ?? [])];
+  const broken = invariants.find((name) => brokenTitle(name) === english);
+  // The title has the rules in the order in which they were switched off.
+  const ordered = [...rules].sort((one, other) => english.indexOf(one.rule) - english.indexOf(other.rule));
+  const hasRulesTitle = rules.length > 0 && runTitle(ordered) === english;
+  if (!broken && !hasRulesTitle) return undefined;
+
+  const local = broken ? brokenTitle(broken, tag) : runTitle(ordered, tag);
+  return isRecorded ? breakTexts(tag).title.recorded({ title: local }) : local;
+}
+
+/**
+ * @param {Session} session
+ * @param {string} [tag] of a language
  * @returns {(() => Verdict | undefined) | undefined} says what is wrong, once the session has come to it; undefined if
  *   its run is no counterexample
  */
-export function verdictFinder(session) {
+export function verdictFinder(session, tag = 'en') {
   const { lines, story } = session.outline;
   const last = lines.map(({ kind }) => kind).lastIndexOf('expect');
   if (last < 0) return undefined;
   const stuck = stuckAt(last + 1);
   if (story.startsWith(stuck)) {
-    const verdict = { title: brokenTitle('liveness'), sentence: asSentence(story.slice(stuck.length)), note: LIVENESS };
+    const sentence = describeStuck(story.slice(stuck.length), tag);
+    const verdict = { title: brokenTitle('liveness', tag), sentence, note: breakTexts(tag).verdict.liveness };
     const deadline = lines.slice(0, last + 1).reduce((latest, { at = 0 }) => Math.max(latest, at), 0);
     return () => (session.view.now >= deadline ? verdict : undefined);
   }
   const invariant = lines[last].expected_violation;
-  return invariant === undefined ? undefined : () => findViolation(session, invariant);
+  return invariant === undefined ? undefined : () => findViolation(session, invariant, tag);
 }
 
 /**
  * @param {Session} session
  * @param {string} name of an invariant
+ * @param {string} tag
  * @returns {Verdict | undefined}
  */
-function findViolation(session, name) {
+function findViolation(session, name, tag) {
   const { violation } = session.invariants().find(({ invariant }) => invariant === name) ?? {};
   if (!violation) return undefined;
-  const note = `${session.vocabulary.title} guarantees that ${asClause(violation.sentence)}`;
-  const text = violation.text.replace(/\bn\d+\b/g, (id) => displayName(session.view, id));
-  const sentence = describeHarm(viewAtStep(session, violation.steps), violation) ?? asSentence(text);
-  return { title: brokenTitle(name), sentence, note, violation };
+  const note = breakTexts(tag).verdict.guarantees({
+    protocol: localVocabulary(session.vocabulary, tag).title,
+    statement: guaranteeStatement(name, tag) ?? asClause(violation.sentence),
+  });
+  const harm = describeHarm(viewAtStep(session, violation.steps), violation, tag);
+  const sentence = harm ?? describeViolation(session.view, violation, tag);
+  return { title: brokenTitle(name, tag), sentence, note, violation };
+}
+
+/**
+ * @param {import('../../core/model/types.js').View} view
+ * @param {import('../../core/model/types.js').ViolationCard} violation
+ * @param {string} tag
+ */
+function describeViolation(view, violation, tag) {
+  const nameOf = (/** @type {string} */ id) => displayName(view, id);
+  const english = asSentence(violation.text.replace(/\bn\d+\b/g, nameOf));
+  const values = { ...nameValues(violationValues(violation), nameOf), text: english.replace(/\.$/, '') };
+  return breakTexts(tag).verdict.sentence({ text: wordViolation(values, tag) });
 }
 
 /**

@@ -2,10 +2,12 @@
 
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { readableName } from '../../core/model/format.js';
+import { epochName } from '../../core/model/protocol-words.js';
+import { guaranteeName, guaranteeStatement } from '../../core/texts/violations.js';
 import { withCode } from '../../core/widgets/code.js';
-import { SEARCH_ORDERS, STATE_LIMITS } from './explore-text.js';
+import { STATE_LIMITS, localLimit } from './explore-text.js';
 import { MAX_SEED } from './search.js';
+import { breakTexts } from './texts.js';
 import { inPageWords } from './words.js';
 
 /** @typedef {import('./explore-text.js').Bounds} Bounds */
@@ -19,6 +21,7 @@ import { inPageWords } from './words.js';
  * @property {string} [stepWarning] about the extra steps
  * @property {boolean} isDisabled
  * @property {string} idPrefix makes the IDs unique in the document
+ * @property {string} tag of a language
  * @property {(name: string, value: string) => void} onChange
  */
 
@@ -29,20 +32,21 @@ const MAX_DEPTH = 0xffff;
  * @param {Form} form
  */
 export function boundsForm({ limits, invariants, epoch }, form) {
+  const texts = breakTexts(form.tag).bounds;
   const noLateMessages = {
-    label: 'no late messages',
-    text: `Drops messages of an old ${epoch}.`,
+    label: texts.noLate,
+    text: texts.noLateHelp({ epoch: epochName(epoch, form.tag) }),
     // The bound `late` allows such messages, while the box forbids them.
     isInverted: true,
   };
   return html`<fieldset class="bounds">
-    <legend>What may happen in a schedule</legend>
-    ${invariantRow(form, invariants)} ${limits.map((limit) => limitRow(form, limit))}
+    <legend>${texts.legend}</legend>
+    ${invariantRow(form, invariants)} ${limits.map((limit) => limitRow(form, localLimit(limit, epoch, form.tag)))}
     <div class="bound">
-      <label>${numberField(form, 'depth', { min: 1, max: MAX_DEPTH })} steps at most</label>
-      ${description(form, 'depth', 'Empty means no limit.')}
+      <label>${numberField(form, 'depth', { min: 1, max: MAX_DEPTH })} ${texts.depth}</label>
+      ${description(form, 'depth', texts.depthHelp)}
     </div>
-    ${checkboxRow(form, 'in_order', { label: 'links keep the order', text: 'No message overtakes another one.' })}
+    ${checkboxRow(form, 'in_order', { label: texts.inOrder, text: texts.inOrderHelp })}
     ${epoch === '' ? nothing : checkboxRow(form, 'late', noLateMessages)} ${extraStepsRow(form)} ${orderRow(form)}
     ${stateLimitRow(form)}
   </fieldset>`;
@@ -55,11 +59,16 @@ export function boundsForm({ limits, invariants, epoch }, form) {
  * @param {ExploreOptions['invariants']} invariants
  */
 function invariantRow(form, invariants) {
-  const choices = invariants.map(({ name }) => ({ value: name, label: readableName(name) }));
+  const { tag } = form;
+  const texts = breakTexts(tag).bounds;
+  const choices = invariants.map(({ name }) => ({ value: name, label: guaranteeName(name, tag) }));
   const chosen = invariants.find(({ name }) => name === form.bounds.invariant);
+  const statement = chosen && (guaranteeStatement(chosen.name, tag) ?? inPageWords(chosen.sentence));
   return html`<div class="bound">
-    <label>Guarantee to test ${select(form, 'invariant', [{ value: '', label: 'all' }, ...choices])}</label>
-    ${description(form, 'invariant', chosen?.sentence ?? '')}
+    <label
+      >${texts.invariant} ${select(form, 'invariant', [{ value: '', label: texts.allInvariants }, ...choices])}</label
+    >
+    ${description(form, 'invariant', statement ?? '')}
   </div>`;
 }
 
@@ -103,7 +112,7 @@ function checkboxRow(form, name, { label, text, isInverted = false }) {
 const extraStepsRow = (form) =>
   html`<div class="bound">
     <label
-      >Also, once each
+      >${breakTexts(form.tag).bounds.extra}
       <input
         type="text"
         name="may"
@@ -114,27 +123,29 @@ const extraStepsRow = (form) =>
         ?disabled=${form.isDisabled}
         @input=${changeListener(form, 'may')}
     /></label>
-    ${description(form, 'may', 'Steps as in scripts, separated by semicolons.', form.stepWarning)}
+    ${description(form, 'may', breakTexts(form.tag).bounds.extraHelp, form.stepWarning)}
   </div>`;
 
 /** @param {Form} form */
 function orderRow(form) {
   const { search } = form.bounds;
-  const choices = SEARCH_ORDERS.map(({ name, label }) => ({ value: name, label }));
-  const chosen = SEARCH_ORDERS.find(({ name }) => name === search);
+  const { bounds: texts, orders } = breakTexts(form.tag);
+  const choices = Object.entries(orders).map(([value, order]) => ({ value, ...order }));
+  const chosen = choices.find(({ value }) => value === search);
   return html`<div class="bound">
-    <label>Order ${select(form, 'search', choices)}</label>
-    ${search === 'random' ? html`<label>${numberField(form, 'seed', { max: MAX_SEED })} shuffle number</label>` : nothing}
+    <label>${texts.order} ${select(form, 'search', choices)}</label>
+    ${search === 'random' ? html`<label>${numberField(form, 'seed', { max: MAX_SEED })} ${texts.seed}</label>` : nothing}
     ${description(form, 'search', chosen?.sentence ?? '')}
   </div>`;
 }
 
 /** @param {Form} form */
 function stateLimitRow(form) {
-  const choices = STATE_LIMITS.map((states) => ({ value: String(states), label: states.toLocaleString('en') }));
+  const texts = breakTexts(form.tag).bounds;
+  const choices = STATE_LIMITS.map((states) => ({ value: String(states), label: states.toLocaleString(form.tag) }));
   return html`<div class="bound">
-    <label>Limit of states ${select(form, 'states', choices)}</label>
-    ${description(form, 'states', 'At the limit you can double it.')}
+    <label>${texts.states} ${select(form, 'states', choices)}</label>
+    ${description(form, 'states', texts.statesHelp)}
   </div>`;
 }
 
@@ -181,10 +192,10 @@ function select(form, name, choices) {
  * @param {Form} form
  * @param {string} name of the field that it describes
  * @param {string} text
- * @param {string} [warning] replaces the text. It quotes the user's words, so it is not reworded.
+ * @param {string} [warning] replaces the text
  */
 const description = (form, name, text, warning) =>
-  html`<span class="muted" id=${descriptionId(form, name)}>${warning ? withCode(warning) : inPageWords(text)}</span>`;
+  html`<span class="muted" id=${descriptionId(form, name)}>${warning ? withCode(warning) : text}</span>`;
 
 /**
  * @param {Form} form

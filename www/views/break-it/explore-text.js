@@ -1,6 +1,9 @@
 // The options and results of an exploration, in words.
 
-import { formatCount } from '../../core/model/format.js';
+import { joinItems } from '../../core/model/punctuation.js';
+import { bugTexts } from '../../core/model/texts/bugs.js';
+import { breakTexts } from './texts.js';
+import { inPageWords } from './words.js';
 
 /** @typedef {import('../../core/model/types.js').ExploreStatus} ExploreStatus */
 /** @typedef {import('../../core/model/types.js').Limit} Limit */
@@ -15,13 +18,6 @@ import { formatCount } from '../../core/model/format.js';
  * @typedef {ExploreStatus & { memory: number, gaps: import('../../core/model/types.js').Gap[] }} JobStatus `memory` is
  *   in bytes
  */
-
-/** @type {{ name: string, label: string, sentence: string }[]} */
-export const SEARCH_ORDERS = [
-  { name: 'breadth', label: 'shortest first', sentence: 'Finds the shortest violation.' },
-  { name: 'depth', label: 'deepest first', sentence: 'Finds long violations early.' },
-  { name: 'random', label: 'random walks', sentence: 'Goes far, but never finishes.' },
-];
 
 /** The limits of states to choose from. Their memory depends on the cluster, so the worker measures it. */
 export const STATE_LIMITS = [100_000, 1_000_000, 4_000_000];
@@ -39,24 +35,44 @@ export function defaultBounds(limits) {
 }
 
 /**
- * The bounds in one line: `more entries: 1, requests: 2, links in order`.
+ * A copy of a limit for display.
  *
- * @param {Limit[]} limits
- * @param {Bounds} bounds
+ * @param {Limit} limit
+ * @param {string} epoch the protocol's word for one
+ * @param {string} tag of a language
+ * @returns {Limit}
  */
-export function describeBounds(limits, bounds) {
-  const parts = limits
-    .filter(({ name }) => Number(bounds[name]) > 0)
-    .map(({ name, label }) => `${label}: ${bounds[name]}`);
-  if (bounds.in_order === 'true') parts.push('links in order');
-  if (bounds.late === 'false') parts.push('no late messages');
-  if (bounds.depth !== '') parts.push(`at most ${formatCount(Number(bounds.depth), 'step')}`);
-  if (bounds.may !== '') parts.push(`once each: ${bounds.may}`);
-  return parts.length > 0 ? parts.join(', ') : 'only messages in flight';
+export function localLimit(limit, epoch, tag) {
+  const key = limit.name === 'epochs' ? `limit.${epoch}` : `limit.${limit.name}`;
+  const label = bugTexts(tag)[`${key}.label`]?.() ?? limit.label;
+  const sentence = bugTexts(tag)[`${key}.sentence`]?.() ?? inPageWords(limit.sentence);
+  return { ...limit, label, sentence };
 }
 
-/** @param {number} bytes */
-export const formatMemory = (bytes) => `${Math.max(1, Math.round(bytes / 1e6)).toLocaleString('en')} MB`;
+/**
+ * The bounds in one line: `more entries: 1, requests: 2, links in order`.
+ *
+ * @param {Limit[]} limits with labels in that language
+ * @param {Bounds} bounds
+ * @param {string} tag of a language
+ */
+export function describeBounds(limits, bounds, tag) {
+  const texts = breakTexts(tag).summary;
+  const parts = limits
+    .filter(({ name }) => Number(bounds[name]) > 0)
+    .map(({ name, label }) => texts.limit({ label, value: bounds[name] }));
+  if (bounds.in_order === 'true') parts.push(texts.inOrder);
+  if (bounds.late === 'false') parts.push(texts.noLate);
+  if (bounds.depth !== '') parts.push(texts.depth({ steps: Number(bounds.depth) }));
+  if (bounds.may !== '') parts.push(texts.extra({ steps: bounds.may }));
+  return parts.length > 0 ? joinItems(parts, tag) : texts.none;
+}
+
+/**
+ * @param {number} bytes
+ * @param {string} tag of a language
+ */
+export const formatMemory = (bytes, tag) => `${Math.max(1, Math.round(bytes / 1e6)).toLocaleString(tag)} MB`;
 
 /**
  * The result in one line, whose first words stand out.
@@ -64,37 +80,40 @@ export const formatMemory = (bytes) => `${Math.max(1, Math.round(bytes / 1e6)).t
  * @param {ExploreStatus} status
  * @param {boolean} isRunning
  * @param {Bounds} bounds
+ * @param {string} tag of a language
  */
-export function describeResult({ status, states, found }, isRunning, bounds) {
-  const count = formatCount(states, 'state');
+export function describeResult({ status, states, found }, isRunning, bounds, tag) {
+  const { phase, progress, count } = breakTexts(tag);
+  const noFailure = progress.noFailure({ counts: count.states({ count: states }) });
   switch (status) {
     case 'found':
-      return { word: 'Found', rest: `a schedule of ${formatCount(found?.moves ?? 0, 'step')} among ${count}` };
-    case 'exhausted':
+      return { word: phase.found, rest: progress.schedule({ steps: found?.moves ?? 0, states }) };
+    case 'exhausted': {
       // With a limited depth, this order can reach a state late, and then does not continue from there.
-      return bounds.search === 'depth' && bounds.depth !== ''
-        ? { word: 'No failure', rest: `in ${count}, but this order may miss some` }
-        : { word: 'No failure', rest: `in all ${count} within these bounds` };
+      const mayMiss = bounds.search === 'depth' && bounds.depth !== '';
+      return { word: phase.noFailure, rest: mayMiss ? progress.mayMiss({ states }) : progress.exhausted({ states }) };
+    }
     case 'full':
-      return { word: 'At the limit:', rest: `no failure in ${count}` };
+      return { word: phase.atLimit, rest: noFailure };
     default:
-      return { word: isRunning ? 'Exploring:' : 'Stopped:', rest: `no failure in ${count}` };
+      return { word: isRunning ? phase.exploring : phase.stopped, rest: noFailure };
   }
 }
 
 /**
  * @param {JobStatus} status
  * @param {number | undefined} rate in states per second
+ * @param {string} tag of a language
  * @returns {[name: string, value: string][]}
  */
-export function describeProgress({ states, max_states: maxStates, moves, depth, waiting, memory }, rate) {
-  const number = (/** @type {number} */ count) => count.toLocaleString('en');
+export function describeProgress({ states, max_states: max, moves, depth, waiting, memory }, rate, tag) {
+  const { figures } = breakTexts(tag);
   return [
-    ['states', `${number(states)} of at most ${number(maxStates)}`],
-    ['per second', rate ? number(Number(rate.toPrecision(2))) : '–'],
-    ['waiting', number(waiting)],
-    ['steps tried', number(moves)],
-    ['depth', formatCount(depth, 'step')],
-    ['memory', formatMemory(memory)],
+    [figures.states, figures.statesValue({ states, max })],
+    [figures.rate, rate ? Number(rate.toPrecision(2)).toLocaleString(tag) : '–'],
+    [figures.waiting, waiting.toLocaleString(tag)],
+    [figures.moves, moves.toLocaleString(tag)],
+    [figures.depth, figures.depthValue({ depth })],
+    [figures.memory, formatMemory(memory, tag)],
   ];
 }

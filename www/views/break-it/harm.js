@@ -3,7 +3,9 @@
 // By the same criteria, `src/bug_search/shrink/harm.rs` makes the search prefer runs that have such a write.
 
 import { commandLabel, contentText, keyOf } from '../../core/model/commands.js';
+import { localName } from '../../core/model/names.js';
 import { displayName } from '../../core/model/selectors.js';
+import { breakTexts } from './texts.js';
 
 /** @typedef {import('../../core/model/types.js').View} View */
 /** @typedef {NonNullable<View['violation']>} Violation */
@@ -27,13 +29,15 @@ const slotOf = (view, claim) => cardOf(view, claim)?.node.slots.find(({ index })
  *
  * @param {View} view
  * @param {Claim | undefined} claim
+ * @param {string} tag
  */
-function entryOf(view, claim) {
+function entryOf(view, claim, tag) {
   const slot = slotOf(view, claim);
   if (!slot) return undefined;
-  if (slot.kind === 'members') return 'a membership change';
-  if (slot.content?.type === 'get') return `a read of ${slot.content.key}`;
-  return slot.content?.type === 'noop' ? 'a no-op' : contentText(slot);
+  const texts = breakTexts(tag).harm.entry;
+  if (slot.kind === 'members') return texts.members;
+  if (slot.content?.type === 'get') return texts.read({ key: slot.content.key });
+  return slot.content?.type === 'noop' ? texts.noop : contentText(slot);
 }
 
 /**
@@ -46,8 +50,9 @@ const appliedWrites = ({ node }) => (node.store ?? []).map(([key, value]) => com
 /**
  * @param {View} view
  * @param {Claim[]} claims
+ * @param {string} tag
  */
-function describeLostWrite(view, [claim]) {
+function describeLostWrite(view, [claim], tag) {
   const leader = cardOf(view, claim);
   const firstMissing = claim.slot;
   if (!leader?.node.epoch || firstMissing === undefined) return undefined;
@@ -63,14 +68,17 @@ function describeLostWrite(view, [claim]) {
   const isLogComplete = slots.length === last - first + 1;
   const leaderWrites = [...slots.map(contentText), ...appliedWrites(leader)];
   const write = isLogComplete && committedWrites.find((text) => !leaderWrites.includes(text));
-  return `${leader.id} leads term ${epoch.number} without ${write || `entry ${firstMissing}`}, which is committed.`;
+  const { lostWrite, lostEntry } = breakTexts(tag).harm;
+  const values = { leader: leader.id, term: epoch.number };
+  return write ? lostWrite({ ...values, write }) : lostEntry({ ...values, index: firstMissing });
 }
 
 /**
  * @param {View} view
  * @param {Claim[]} claims
+ * @param {string} tag
  */
-function describeStaleRead(view, [answered, committed]) {
+function describeStaleRead(view, [answered, committed], tag) {
   const server = cardOf(view, answered);
   if (!server) return undefined;
 
@@ -96,8 +104,9 @@ function describeStaleRead(view, [answered, committed]) {
   if (missed === undefined) return undefined;
 
   const [, oldValue] = server.node.store?.find(([stored]) => stored === key) ?? [];
-  const answer = oldValue === undefined ? 'has no value' : `is ${oldValue}`;
-  return `${server.id} answers that ${key} ${answer}, although ${missed} was committed before the read.`;
+  const { staleAbsence, staleValue } = breakTexts(tag).harm;
+  const values = { server: server.id, key, write: missed };
+  return oldValue === undefined ? staleAbsence(values) : staleValue({ ...values, value: oldValue });
 }
 
 /**
@@ -105,57 +114,53 @@ function describeStaleRead(view, [answered, committed]) {
  *
  * @param {View} view
  * @param {Claim[]} claims
+ * @param {string} tag
  */
-function conflictOf(view, [own, other]) {
-  const ownEntry = entryOf(view, own);
-  const otherEntry = entryOf(view, other);
+function conflictOf(view, [own, other], tag) {
+  const ownEntry = entryOf(view, own, tag);
+  const otherEntry = entryOf(view, other, tag);
   if (!ownEntry || !otherEntry || ownEntry === otherEntry) return undefined;
-  const nameOf = (/** @type {Claim} */ { node = '' }) => displayName(view, node);
+  const nameOf = (/** @type {Claim} */ { node = '' }) => localName(displayName(view, node), tag);
   return { index: own.slot, server: nameOf(own), ownEntry, otherServer: nameOf(other), otherEntry };
 }
 
-/** @type {Record<string, (view: View, claims: Claim[]) => string | undefined>} */
+/** @type {Record<string, (view: View, claims: Claim[], tag: string) => string | undefined>} */
 const DESCRIBERS = {
   'leader-completeness': describeLostWrite,
   'fresh-reads': describeStaleRead,
-  'log-matching': (view, claims) => {
-    const conflict = conflictOf(view, claims);
+  'log-matching': (view, claims, tag) => {
+    const conflict = conflictOf(view, claims, tag);
     if (!conflict) return undefined;
-    const { index, server, ownEntry, otherServer, otherEntry } = conflict;
     const [term, otherTerm] = claims.map((claim) => slotOf(view, claim)?.epoch.number);
-    const entries = `${server} has ${ownEntry} and ${otherServer} has ${otherEntry}`;
-    if (term === otherTerm) return `As entry ${index} of term ${term}, ${entries}.`;
-    return `Two logs share a later entry, but at index ${index}, ${entries}.`;
+    const { sameTerm, laterEntry } = breakTexts(tag).harm;
+    return term === otherTerm ? sameTerm({ ...conflict, term }) : laterEntry(conflict);
   },
-  'state-machine-safety': (view, claims) => {
-    const conflict = conflictOf(view, claims);
-    if (!conflict) return undefined;
-    const { index, server, ownEntry, otherEntry } = conflict;
-    return `${server} takes ${ownEntry} as committed at index ${index}, where ${otherEntry} was committed before.`;
+  'state-machine-safety': (view, claims, tag) => {
+    const conflict = conflictOf(view, claims, tag);
+    return conflict && breakTexts(tag).harm.committedTwice(conflict);
   },
-  'one-value-per-slot': (view, claims) => {
-    const conflict = conflictOf(view, claims);
-    if (!conflict) return undefined;
-    const { index, server, ownEntry, otherServer, otherEntry } = conflict;
-    return `For slot ${index}, ${server} learns ${ownEntry}, although ${otherServer} has learned ${otherEntry}.`;
+  'one-value-per-slot': (view, claims, tag) => {
+    const conflict = conflictOf(view, claims, tag);
+    return conflict && breakTexts(tag).harm.learnedTwice(conflict);
   },
-  'committed-on-quorum': (view, [claim]) => {
-    const entry = entryOf(view, claim);
-    return entry && `${claim.node} commits ${entry}, although no majority has it on disk.`;
+  'committed-on-quorum': (view, [claim], tag) => {
+    const entry = entryOf(view, claim, tag);
+    return entry && breakTexts(tag).harm.noMajority({ server: claim.node, entry });
   },
-  'exactly-once': (view, [again, first]) => {
-    const entry = entryOf(view, again);
-    if (!entry || entry !== entryOf(view, first)) return undefined;
-    return `${again.node} applies ${entry} twice, at index ${first.slot} and at index ${again.slot}.`;
+  'exactly-once': (view, [again, first], tag) => {
+    const entry = entryOf(view, again, tag);
+    if (!entry || entry !== entryOf(view, first, tag)) return undefined;
+    return breakTexts(tag).harm.appliedTwice({ server: again.node, entry, first: first.slot, again: again.slot });
   },
 };
 
 /**
  * @param {View} view at the step of the violation
  * @param {Violation} violation
+ * @param {string} tag of a language
  * @returns {string | undefined} undefined if the view tells no more than the violation's own text
  */
-export function describeHarm(view, { invariant, claims }) {
+export function describeHarm(view, { invariant, claims }, tag) {
   // A user's protocol can have an invariant of the same name, without claims.
-  return claims.length === 0 ? undefined : DESCRIBERS[invariant]?.(view, claims);
+  return claims.length === 0 ? undefined : DESCRIBERS[invariant]?.(view, claims, tag);
 }

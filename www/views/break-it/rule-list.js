@@ -3,9 +3,12 @@
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { repeat } from 'lit-html/directives/repeat.js';
-import { readableName } from '../../core/model/format.js';
+import { bugSentence } from '../../core/texts/bugs.js';
+import { guaranteeName } from '../../core/texts/violations.js';
 import { citation } from '../why/citation.js';
 import { factList } from './facts.js';
+import { ruleLabel } from './rules.js';
+import { breakTexts } from './texts.js';
 import { asClause } from './words.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */
@@ -18,16 +21,6 @@ import { asClause } from './words.js';
  * @property {(rule: Rule) => unknown} [buttons] below a rule that is off
  */
 
-/** What a bug needs to do harm. @type {Record<string, string>} */
-const NEEDS = {
-  crash: 'a crash',
-  loss: 'lost messages',
-  reorder: 'late or reordered messages',
-  duplicate: 'duplicate messages',
-  skew: 'different clock speeds',
-  admin_command: 'an admin command',
-};
-
 /**
  * A checkbox reacts only to Space, but people expect Enter to work on a switch, too.
  *
@@ -39,6 +32,7 @@ function toggleOnEnter({ key, repeat: isHeld, currentTarget }) {
 
 export class RuleList {
   #onChange;
+  #tag;
   #showsAll = false;
   /** Shows only the rules that protect this guarantee; empty shows all. */
   #guarantee = '';
@@ -46,9 +40,17 @@ export class RuleList {
   /** The rules that have been off since the list last changed. @type {Set<Rule>} */
   #touched = new Set();
 
-  /** @param {() => void} onChange */
-  constructor(onChange) {
+  /**
+   * @param {() => void} onChange
+   * @param {string} [tag] of a language
+   */
+  constructor(onChange, tag = 'en') {
     this.#onChange = onChange;
+    this.#tag = tag;
+  }
+
+  get #texts() {
+    return breakTexts(this.#tag).list;
   }
 
   /**
@@ -67,7 +69,7 @@ export class RuleList {
     const shown = rules.filter((rule) => isListed(rule) || this.#touched.has(rule));
     const toggleAll = () => this.#relist(() => (this.#showsAll = !showsAll));
     const all = html`<button type="button" class="link" aria-expanded=${showsAll} @click=${toggleAll}>
-      ${showsAll ? 'Fewer rules' : `All ${rules.length} rules`}
+      ${showsAll ? this.#texts.fewer : this.#texts.all({ count: rules.length })}
     </button>`;
     const groups = [...new Set(shown.map(({ group }) => group))];
     return html`${showsAll ? this.#filter(rules) : nothing}
@@ -87,12 +89,12 @@ export class RuleList {
     const choose = (/** @type {Event} */ { currentTarget }) =>
       this.#relist(() => (this.#guarantee = /** @type {HTMLSelectElement} */ (currentTarget).value));
     return html`<label
-      >Guarantee to break
+      >${this.#texts.filter}
       <select @change=${choose}>
         ${['', ...new Set(rules.map(({ breaks }) => breaks))].map(
           (name) =>
             html`<option value=${name} .selected=${live(name === this.#guarantee)}>
-              ${readableName(name) || 'any'}
+              ${name === '' ? this.#texts.anyGuarantee : guaranteeName(name, this.#tag)}
             </option>`,
         )}
       </select></label
@@ -105,8 +107,10 @@ export class RuleList {
    * @param {Switches} switches
    */
   #group(name, shown, switches) {
+    /** @type {Record<string, string | undefined>} */
+    const legends = breakTexts(this.#tag).groups;
     return html`<fieldset class="switch-group">
-      <legend>${name}</legend>
+      <legend>${legends[name] ?? name}</legend>
       ${repeat(
         shown.filter(({ group }) => group === name),
         (rule) => rule.name,
@@ -123,7 +127,7 @@ export class RuleList {
     const isOff = off.includes(rule);
     return html`<div class="switched-rule ${isOff ? 'off' : ''}" data-name=${rule.name}>
       <label
-        >${rule.rule}
+        >${ruleLabel(rule, this.#tag)}
         <input
           type="checkbox"
           role="switch"
@@ -141,24 +145,31 @@ export class RuleList {
       this.#showsCode = !this.#showsCode;
       this.#onChange();
     };
-    return html`<p>Now ${asClause(rule.sentence)}</p>
+    const sentence = bugSentence(rule.name, this.#tag) ?? asClause(rule.sentence);
+    return html`<p>${this.#texts.now({ sentence })}</p>
       <p>
         ${citation(rule.section)} ·
         <button type="button" class="link" aria-expanded=${this.#showsCode} @click=${toggle}>
-          ${this.#showsCode ? 'Hide' : 'Show'} the code
+          ${this.#showsCode ? this.#texts.hideCode : this.#texts.showCode}
         </button>
       </p>
-      ${this.#showsCode ? codeOf(rule) : nothing}`;
+      ${this.#showsCode ? codeOf(rule, this.#tag) : nothing}`;
   }
 }
 
-/** @param {Rule} rule */
-const codeOf = ({ right, wrong, breaks, needs, with: settings, seen_in: seenIn }) =>
-  factList([
-    ['correct', html`<code>${right}</code>`],
-    ['now', html`<code class="failed">${wrong}</code>`],
-    ['breaks', readableName(breaks)],
-    ['needs', needs.map((need) => NEEDS[need] ?? need).join('; ') || 'only time'],
-    ['options', settings.map(([name, value]) => `${name} = ${value}`).join(', ')],
-    ['seen in', seenIn],
+/**
+ * @param {Rule} rule
+ * @param {string} tag
+ */
+function codeOf({ right, wrong, breaks, needs, with: settings, seen_in: seenIn }, tag) {
+  const { facts, needs: needTexts, needsNothing, needsBoth } = breakTexts(tag).list;
+  const needed = needs.map((need) => needTexts[need] ?? need);
+  return factList([
+    [facts.right, html`<code>${right}</code>`],
+    [facts.wrong, html`<code class="failed">${wrong}</code>`],
+    [facts.breaks, guaranteeName(breaks, tag)],
+    [facts.needs, needed.length > 0 ? needed.reduce((first, second) => needsBoth({ first, second })) : needsNothing],
+    [facts.options, settings.map(([name, value]) => `${name} = ${value}`).join(', ')],
+    [facts.seenIn, seenIn],
   ]);
+}

@@ -187,7 +187,7 @@ export class RunChooser {
    */
   async #cutScenes(how) {
     await this.#stage.whenReady();
-    const findVerdict = verdictFinder(this.#app.session);
+    const findVerdict = verdictFinder(this.#app.session, this.#app.language.tag);
     if (!findVerdict) return;
     this.#cuttingCount += 1;
     this.#onChange();

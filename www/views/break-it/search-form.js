@@ -6,31 +6,31 @@ import { boundsForm } from './explore-bounds.js';
 import { factList } from './facts.js';
 import { searchFigures } from './search-progress.js';
 import { MAX_SEED } from './search.js';
+import { breakTexts } from './texts.js';
 
 /** @typedef {import('./search.js').Search} Search */
 
-export const METHODS = {
-  fuzz: 'Random faults',
-  explore: 'Explore a new cluster',
-  here: 'Explore from here',
-};
+/** @type {import('./search.js').Method[]} */
+export const METHODS = ['fuzz', 'explore', 'here'];
 
 /** @param {Event} event */
 const valueOf = ({ currentTarget }) => /** @type {HTMLInputElement | HTMLSelectElement} */ (currentTarget).value;
 
 /**
- * @template {string} Name
- * @param {Record<Name, string>} labels
+ * @template {import('./search.js').Method | 'hand'} Name
+ * @param {Name[]} methods
  * @param {Name} chosen
  * @param {(name: Name) => void} choose
+ * @param {string} [tag] of a language
  */
-export const methodSelect = (labels, chosen, choose) =>
+export const methodSelect = (methods, chosen, choose, tag = 'en') =>
   html`<select
-    aria-label="How to search"
+    aria-label=${breakTexts(tag).search.method}
     @change=${(/** @type {Event} */ event) => choose(/** @type {Name} */ (valueOf(event)))}
   >
-    ${Object.entries(labels).map(
-      ([name, label]) => html`<option value=${name} .selected=${live(name === chosen)}>${label}</option>`,
+    ${methods.map(
+      (name) =>
+        html`<option value=${name} .selected=${live(name === chosen)}>${breakTexts(tag).methods[name]}</option>`,
     )}
   </select>`;
 
@@ -39,10 +39,11 @@ export const methodSelect = (labels, chosen, choose) =>
  * @param {(startSearch: () => void) => void} onSearch must call `startSearch`, after which a run may be found
  */
 export function searchButton(search, onSearch) {
+  const texts = breakTexts(search.tag).search;
   // An exploration would find the same run again.
   const canFindAnother = search.found && search.subject?.method === 'fuzz';
-  const startLabel = canFindAnother ? 'Find another run' : 'Search';
-  const label = search.isRunning ? 'Stop' : startLabel;
+  const startLabel = canFindAnother ? texts.another : texts.start;
+  const label = search.isRunning ? texts.stop : startLabel;
   const startSearch = () => (canFindAnother ? search.skip() : search.start());
   const click = () => (search.isRunning ? search.stop() : onSearch(startSearch));
   return html`<button type="button" class="search-button" @click=${click}>${label}</button>`;
@@ -61,6 +62,7 @@ export function searchOptions(search, idPrefix) {
           bounds,
           isDisabled: isRunning,
           idPrefix,
+          tag: search.tag,
           stepWarning: search.stepWarning,
           onChange: (name, value) => search.chooseBound(name, value),
         });
@@ -69,10 +71,11 @@ export function searchOptions(search, idPrefix) {
 
 /** @param {Search} search */
 function seedField(search) {
+  const texts = breakTexts(search.tag).search;
   const change = (/** @type {Event} */ event) => search.chooseSeed(valueOf(event));
   return html`<div class="bound">
     <label
-      >First run
+      >${texts.firstRun}
       <input
         type="number"
         name="first-seed"
@@ -83,6 +86,6 @@ function seedField(search) {
         ?disabled=${search.isRunning}
         @input=${change}
     /></label>
-    <span class="muted">Each run has its own random faults, and the same number gives the same run.</span>
+    <span class="muted">${texts.firstRunHelp}</span>
   </div>`;
 }

@@ -1,9 +1,11 @@
 // How far a search has come: in one line, and in figures.
 
 import { html, nothing } from 'lit-html';
-import { formatCount } from '../../core/model/format.js';
+import { joinItems, joinSentences } from '../../core/model/punctuation.js';
+import { gapText } from '../../core/texts/violations.js';
 import { withCode } from '../../core/widgets/code.js';
-import { describeBounds, describeProgress, describeResult } from './explore-text.js';
+import { describeBounds, describeProgress, describeResult, localLimit } from './explore-text.js';
+import { breakTexts } from './texts.js';
 
 /** @typedef {import('./search.js').Search} Search */
 
@@ -13,27 +15,22 @@ import { describeBounds, describeProgress, describeResult } from './explore-text
  * @param {Search} search
  * @returns {Phase[]}
  */
-function swarmPhases({ swarm: { status }, isRunning }) {
-  const word = isRunning ? 'Searching:' : 'Stopped:';
-  if (!status) return [{ word, rest: 'no run yet' }];
+function swarmPhases({ swarm: { status }, isRunning, tag }) {
+  const { phase, progress, count } = breakTexts(tag);
+  const word = isRunning ? phase.searching : phase.stopped;
+  if (!status) return [{ word, rest: progress.noRun }];
   const { seeds, steps, states, found } = status;
   if (!found) {
-    const counts = [formatCount(seeds, 'run'), formatCount(steps, 'step'), states && formatCount(states, 'state')];
-    return [{ word, rest: `no failure in ${counts.filter(Boolean).join(', ')}` }];
+    const counts = [count.runs({ count: seeds }), count.steps({ count: steps })];
+    if (states) counts.push(count.states({ count: states }));
+    return [{ word, rest: progress.noFailure({ counts: joinItems(counts, tag) }) }];
   }
-  const source = found.seed === undefined ? 'by exploring all schedules' : `in run ${found.seed}`;
+  const { seed, from, left } = found;
   return [
-    { word: 'Found', rest: source, isDone: true },
+    { word: phase.found, rest: seed === undefined ? progress.byExploring : progress.inRun({ seed }), isDone: true },
     found.done
-      ? {
-          word: 'Shrunk',
-          rest: `from ${found.from.toLocaleString('en')} to ${formatCount(found.left, 'step')}`,
-          isDone: true,
-        }
-      : {
-          word: isRunning ? 'Shrinking:' : 'Stopped:',
-          rest: `${found.left.toLocaleString('en')} of ${formatCount(found.from, 'step')} left`,
-        },
+      ? { word: phase.shrunk, rest: progress.shrunk({ from, left }), isDone: true }
+      : { word: isRunning ? phase.shrinking : phase.stopped, rest: progress.left({ from, left }) },
   ];
 }
 
@@ -41,9 +38,10 @@ function swarmPhases({ swarm: { status }, isRunning }) {
  * @param {Search} search
  * @returns {Phase[]}
  */
-function explorerPhases({ explorer: { status }, isRunning, subject }) {
-  if (!status) return [{ word: isRunning ? 'Exploring:' : 'Stopped:', rest: 'no state yet' }];
-  return [{ ...describeResult(status, isRunning, subject?.bounds ?? {}), isDone: status.status === 'found' }];
+function explorerPhases({ explorer: { status }, isRunning, subject, tag }) {
+  const { phase, progress } = breakTexts(tag);
+  if (!status) return [{ word: isRunning ? phase.exploring : phase.stopped, rest: progress.noState }];
+  return [{ ...describeResult(status, isRunning, subject?.bounds ?? {}, tag), isDone: status.status === 'found' }];
 }
 
 /**
@@ -56,7 +54,8 @@ export function searchProgress(search) {
   if (!search.subject) return nothing;
   const phases = search.subject.method === 'fuzz' ? swarmPhases(search) : explorerPhases(search);
   const isFull = search.subject.method !== 'fuzz' && !search.isRunning && search.explorer.status?.status === 'full';
-  const doubled = (2 * (search.explorer.status?.max_states ?? 0)).toLocaleString('en');
+  const doubled = 2 * (search.explorer.status?.max_states ?? 0);
+  const texts = breakTexts(search.tag).search;
   const button = (/** @type {string} */ label, /** @type {() => void} */ run) =>
     html`<button type="button" @click=${run}>${label}</button>`;
   const unfinishedClass = search.isRunning ? 'running' : '';
@@ -66,8 +65,8 @@ export function searchProgress(search) {
         ><strong role="status">${word}</strong> ${rest}</span
       > `,
   )}
-  ${search.isStopped ? button('Resume', () => search.resume()) : nothing}
-  ${isFull ? button(`Continue up to ${doubled}`, () => search.skip()) : nothing}`;
+  ${search.isStopped ? button(texts.resume, () => search.resume()) : nothing}
+  ${isFull ? button(texts.continueUpTo({ states: doubled }), () => search.skip()) : nothing}`;
 }
 
 /**
@@ -77,27 +76,28 @@ export function searchProgress(search) {
  * @param {Search} search
  */
 export function backgroundProgress(search) {
-  if (search.found) return html`<span class="phase done" role="status">The search has found another run.</span>`;
+  const texts = breakTexts(search.tag).search;
+  if (search.found) return html`<span class="phase done" role="status">${texts.foundAnother}</span>`;
   const isRandomSearch = search.isRunning && search.subject?.method === 'fuzz';
-  if (isRandomSearch) return html`<span class="phase running" role="status">Searching for another run…</span>`;
-  return html`<span>Search for another run:</span>${searchProgress(search)}`;
+  if (isRandomSearch) return html`<span class="phase running" role="status">${texts.searchingAnother}</span>`;
+  return html`<span>${texts.forAnother}</span>${searchProgress(search)}`;
 }
 
 /**
  * @param {Search} search
  * @returns {[name: string, value: string][]}
  */
-function swarmFigures({ swarm: { status, elapsed } }) {
+function swarmFigures({ swarm: { status, elapsed }, tag }) {
   if (!status) return [];
   const { seeds, steps, seed, states, depth = 0 } = status;
-  const rate = elapsed ? Number(((seeds * 1000) / elapsed).toPrecision(2)).toLocaleString('en') : '–';
-  const explored = `${formatCount(states ?? 0, 'state')}, up to ${formatCount(depth, 'step')}`;
+  const { figures } = breakTexts(tag);
+  const rate = elapsed ? Number(((seeds * 1000) / elapsed).toPrecision(2)).toLocaleString(tag) : '–';
   return [
-    ['runs', seeds.toLocaleString('en')],
-    ['per second', rate],
-    ['steps', steps.toLocaleString('en')],
-    ['run number', String(seed)],
-    ['explored', states === undefined ? '' : explored],
+    [figures.runs, seeds.toLocaleString(tag)],
+    [figures.rate, rate],
+    [figures.steps, steps.toLocaleString(tag)],
+    [figures.seed, String(seed)],
+    [figures.explored, states === undefined ? '' : figures.exploredValue({ states, depth })],
   ];
 }
 
@@ -105,13 +105,16 @@ function swarmFigures({ swarm: { status, elapsed } }) {
  * @param {Search} search
  * @returns {[name: string, value: string][]}
  */
-function explorerFigures({ explorer, options, subject }) {
+function explorerFigures({ explorer, options, subject, tag }) {
   const { status } = explorer;
   if (!status || !subject) return [];
+  const { figures } = breakTexts(tag);
+  const limits = options.limits.map((limit) => localLimit(limit, options.epoch, tag));
+  const gaps = status.found ? [] : status.gaps.map((gap) => gapText(gap, tag) ?? gap.text);
   return [
-    ['bounds', describeBounds(options.limits, subject.bounds)],
-    ...describeProgress(status, explorer.ratePerSecond(status.states)),
-    ['not checked', status.found ? '' : status.gaps.map(({ text }) => text).join(' ')],
+    [figures.bounds, describeBounds(limits, subject.bounds, tag)],
+    ...describeProgress(status, explorer.ratePerSecond(status.states), tag),
+    [figures.gaps, joinSentences(gaps, tag)],
   ];
 }
 

@@ -5,6 +5,7 @@ import { findLeader, overwrites } from '../../core/model/selectors.js';
 import { clusterWithout, suggestionFor } from './bug-runs.js';
 import { defaultBounds } from './explore-text.js';
 import { SwarmJob } from './job-swarm.js';
+import { breakTexts } from './texts.js';
 
 /** @typedef {import('./rules.js').Rule} Rule */
 /** @typedef {import('./explore-text.js').Bounds} Bounds */
@@ -57,6 +58,11 @@ export class Search {
     this.swarm = new SwarmJob(onChange);
     this.explorer = new WorkerJob(onChange);
     app.signal.addEventListener('abort', () => this.end());
+  }
+
+  /** The language of the app. */
+  get tag() {
+    return this.#app.language.tag;
   }
 
   get #protocol() {
@@ -157,7 +163,7 @@ export class Search {
     const seed = Number(this.seedText);
     const isSeed = this.seedText !== '' && Number.isInteger(seed) && seed >= 0 && seed <= MAX_SEED;
     if (method === 'fuzz' && !isSeed) {
-      this.#seedError = `First run must be a whole number from 0 to ${MAX_SEED}.`;
+      this.#seedError = breakTexts(this.tag).search.firstRunError({ max: MAX_SEED });
       return this.#onChange();
     }
     this.subject = { method, rules, protocol: this.#protocol, bounds, runId: this.#app.session.runId };

@@ -1,7 +1,10 @@
-// The simulation's sentences about bugs and guarantees, with the names that the page uses.
+// The simulation's English about bugs and guarantees with the names that the page uses, and the titles of runs.
 
-import { capitalize, readableName } from '../../core/model/format.js';
+import { capitalize } from '../../core/model/format.js';
 import { reword } from '../../core/model/names.js';
+import { guaranteeName } from '../../core/texts/violations.js';
+import { ruleLabel } from './rules.js';
+import { breakTexts } from './texts.js';
 
 /** @param {string} text */
 export const inPageWords = (text) =>
@@ -26,13 +29,22 @@ export const asSentence = (text) =>
  */
 export const asClause = (sentence) => inPageWords(sentence).replace(/^./, (letter) => letter.toLowerCase());
 
-/** @param {string} invariant */
-export const brokenTitle = (invariant) => `“${capitalize(readableName(invariant))}” is broken`;
+/**
+ * @param {string} invariant
+ * @param {string} [tag] of a language
+ */
+export const brokenTitle = (invariant, tag = 'en') =>
+  breakTexts(tag).title.broken({ guarantee: capitalize(guaranteeName(invariant, tag)) });
 
 /**
- * The title of a run with these rules switched off.
+ * The title of a run with these rules switched off. Empty if there are none.
  *
  * @param {import('./rules.js').Rule[]} rules
+ * @param {string} [tag] of a language
  */
-export const runTitle = (rules) =>
-  rules.length === 0 ? '' : `Without ${rules.map(({ rule }) => `“${rule}”`).join(' and ')}`;
+export function runTitle(rules, tag = 'en') {
+  if (rules.length === 0) return '';
+  const { without, quoted, both } = breakTexts(tag).title;
+  const labels = rules.map((rule) => quoted({ rule: ruleLabel(rule, tag) }));
+  return without({ rules: labels.reduce((first, second) => both({ first, second })) });
+}
