@@ -15,7 +15,7 @@ export class BugsPanel {
   #host;
   #app;
   #rules;
-  #list = new RuleList(() => this.render());
+  #list;
 
   /**
    * @param {HTMLElement} host
@@ -25,6 +25,7 @@ export class BugsPanel {
     this.#host = host;
     this.#app = app;
     this.#rules = listRules(app.session.wasm);
+    this.#list = new RuleList(() => this.render(), app.language.tag);
     loadBreakStyles();
   }
 

@@ -65,11 +65,11 @@ export class FindPanel {
     const search = this.#search;
     const { session } = this.#app;
     search.rules = rulesOffIn(this.#rules, session);
-    const subject = runTitle(search.subject?.rules ?? search.rules) || this.#texts.allOn;
+    const subject = runTitle(search.subject?.rules ?? search.rules, search.tag) || this.#texts.allOn;
     render(
       html`<div class="break-panel">
         <div class="break-row">
-          ${methodSelect(METHODS, search.method, (method) => this.#choose(method))}
+          ${methodSelect(METHODS, search.method, (method) => this.#choose(method), search.tag)}
           ${searchButton(search, (go) => go())}
         </div>
         <p class="muted">${this.#texts.sentence({ text: subject })}</p>
@@ -86,7 +86,11 @@ export class FindPanel {
     const isBranch = subject?.method === 'here' && subject.runId === this.#app.session.runId;
     const error = this.#app.feedback('find');
     return html`<section aria-label=${this.#texts.result}>
-      <p><strong class="failed">${this.#texts.sentence({ text: brokenTitle(found.invariant) })}</strong></p>
+      <p>
+        <strong class="failed"
+          >${this.#texts.sentence({ text: brokenTitle(found.invariant, this.#search.tag) })}</strong
+        >
+      </p>
       <button type="button" class="primary" @click=${() => (isBranch ? this.#openBranch(found) : this.#open(found))}>
         ${isBranch ? this.#texts.openBranch : this.#texts.open}
       </button>
@@ -110,7 +114,8 @@ export class FindPanel {
   async #openBranch({ invariant, scenario }) {
     const { runId } = this.#app.session;
     const known = this.#branch?.runId === runId && this.#branch.scenario === scenario ? this.#branch.id : undefined;
-    const id = await openAsBranch(this.#app, 'find', { name: brokenTitle(invariant), text: scenario }, known);
+    const name = brokenTitle(invariant, this.#search.tag);
+    const id = await openAsBranch(this.#app, 'find', { name, text: scenario }, known);
     this.#branch = { scenario, runId, id };
   }
 }

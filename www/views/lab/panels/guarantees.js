@@ -6,7 +6,7 @@ import { capitalize, formatMoment } from '../../../core/model/format.js';
 import { guaranteeRows, guaranteeSummary } from '../model/guarantees.js';
 import { reword, rewordValue } from '../../../core/model/names.js';
 import { displayName } from '../../../core/model/selectors.js';
-import { guaranteeName, guaranteeStatement } from '../../../core/texts/violations.js';
+import { guaranteeName, guaranteeStatement, violationValues, wordViolation } from '../../../core/texts/violations.js';
 import { citation } from '../../why/citation.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { checkNote } from '../model/local-facts.js';
@@ -80,12 +80,14 @@ export class GuaranteesPanel {
   }
 
   /** @param {ViolationCard} violation */
-  #violation({ text, claims, at, steps }) {
+  #violation(violation) {
+    const { claims, at, steps } = violation;
+    const text = wordViolation({ ...violationValues(violation), text: reword(violation.text) }, this.#tag);
     const { view } = this.#app.session;
     const texts = this.#texts;
     const goThere = () => this.#app.seekStep(steps);
     return html`<p>
-        ${withCode(texts.violation({ text: reword(text) }))}
+        ${withCode(texts.violation({ text }))}
         ${
           view.steps === steps
             ? html`<span class="muted">${texts.isNow}</span>`
