@@ -132,10 +132,10 @@ function orderRow(form) {
   const { bounds: texts, orders } = breakTexts(form.tag);
   const choices = Object.entries(orders).map(([value, order]) => ({ value, ...order }));
   const chosen = choices.find(({ value }) => value === search);
+  const seedField = html`<label>${numberField(form, 'seed', { max: MAX_SEED })} ${texts.seed}</label>`;
   return html`<div class="bound">
     <label>${texts.order} ${select(form, 'search', choices)}</label>
-    ${search === 'random' ? html`<label>${numberField(form, 'seed', { max: MAX_SEED })} ${texts.seed}</label>` : nothing}
-    ${description(form, 'search', chosen?.sentence ?? '')}
+    ${search === 'random' ? seedField : nothing} ${description(form, 'search', chosen?.sentence ?? '')}
   </div>`;
 }
 

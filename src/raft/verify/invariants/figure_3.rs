@@ -143,7 +143,8 @@ fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
         if !has_prefix(&later.log, index, digest) {
             let found = change.contradiction(violation!(
                 "later-leader-lacks-entry"(node = id, index, term, other = later.id, later_term = later.term),
-                "{node} commits entry {index} in term {term}, but {other}, the leader of term {later_term}, does not have it"
+                "{node} commits entry {index} in term {term}, but {other}, the leader of term {later_term}, does not \
+                 have it"
             ));
             let digest = |at| node.log.digest_at(at).unwrap_or(UNKNOWN_DIGEST);
             return Err(add_first_difference(found, change, later.id, index, &digest));

@@ -365,7 +365,8 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, position: usize, peer
     if !is_next_valid || matched > last {
         let found = change.contradiction(violation!(
             "impossible-match"(node = me, other = id, matched, next, last),
-            "{node} has an impossible matchIndex {matched} for {other}: nextIndex is {next}, and the last entry is {last}"
+            "{node} has an impossible matchIndex {matched} for {other}: nextIndex is {next}, and the last entry is \
+             {last}"
         ));
         let found = found.has(me, last.0, format_args!("last entry"));
         return Err(found.has(id, NO_SLOT, format_args!("matchIndex {matched}, nextIndex {next} at {me}")));

@@ -54,8 +54,8 @@ fn check(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
             let id = node.id;
             let why = change.contradiction(violation!(
                 "applied-twice"(node = id, client, request = seq, index, last_request = last_seq, last_index),
-                "{node} applies request {request} of {client} at entry {index}, but request {last_request} was applied at entry \
-                 {last_index}"
+                "{node} applies request {request} of {client} at entry {index}, but request {last_request} was applied \
+                 at entry {last_index}"
             ));
             let why = why.has(id, index.0, format_args!("request {seq} of {client}"));
             found = Err(why.has(id, last_index.0, format_args!("request {last_seq} of {client}")));
