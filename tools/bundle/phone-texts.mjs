@@ -33,8 +33,7 @@ export async function writePhoneTexts(from, to) {
 }
 
 /**
- * Keeps those sentences out of the phone's script, and also the words for the experiments of "Why?", which a room never
- * runs.
+ * Keeps those sentences out of the phone's script.
  *
  * @type {import('esbuild').Plugin}
  */
@@ -43,9 +42,6 @@ export const fewerTexts = {
   setup(context) {
     context.onLoad({ filter: /[/\\]core[/\\]texts[/\\]stories\.js$/ }, () => ({
       contents: 'export const storyTexts = () => Object.create(null);',
-    }));
-    context.onLoad({ filter: /[/\\]core[/\\]texts[/\\][\w-]+[/\\]experiments\.js$/ }, () => ({
-      contents: 'export const experimentClaims = {}; export const faults = {};',
     }));
   },
 };

@@ -7,7 +7,7 @@ import { wordAnswer } from '../views/why/answer.js';
 import { Inquiry } from '../views/why/inquiry.js';
 import { labelOfSubject, questionsAt } from '../views/why/questions.js';
 import { lastReport } from '../views/why/stage-rules.js';
-import { texts } from '../views/why/texts/en/why.js';
+import { whyTexts } from '../views/why/texts/why.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { pageNames } from '../core/texts/names.js';
 import { openNarrated } from './narrated.js';
@@ -216,7 +216,7 @@ for (const [caption, subject, label, script, action, settings = ''] of [
 
     const [question] = questionsAt(session.view, session.events, undefined, event);
     const answer = explain(session, question);
-    assert.deepEqual([answer.subject.kind, labelOfSubject(answer, session.view, texts)], [subject, label]);
+    assert.deepEqual([answer.subject.kind, labelOfSubject(answer, session.view, whyTexts('en'))], [subject, label]);
   });
 }
 

@@ -4,7 +4,7 @@ import { explain } from '../core/session/explain.js';
 import { Session } from '../core/session/session.js';
 import { findCauses, momentLabels } from '../views/why/answer.js';
 import { questionsAbout } from '../views/why/questions.js';
-import { texts } from '../views/why/texts/en/why.js';
+import { whyTexts } from '../views/why/texts/why.js';
 import { withCode } from '../core/widgets/code.js';
 import { wasm } from './packages.js';
 
@@ -72,7 +72,7 @@ test('the causes are the events of the chain, with their times', () => {
 
 test('causes that would show the same time are told apart by their numbers', () => {
   const chain = [0, 0, 300, 15_000].map((at, index) => ({ at, steps: index + 1 }));
-  assert.deepEqual(momentLabels(chain, texts), ['0.000 s', 'event 2', 'event 3', '0.015 s']);
+  assert.deepEqual(momentLabels(chain, whyTexts('en')), ['0.000 s', 'event 2', 'event 3', '0.015 s']);
 });
 
 test('text in backticks becomes code, but a backtick within a key stays', () => {

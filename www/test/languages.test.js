@@ -6,8 +6,6 @@ import { recordings } from '../pkg/recordings/index.js';
 import { Scenes } from '../views/story/scenes.js';
 import { reasonFor } from '../views/story/quiz.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
-import { claims as stageClaims, faults } from '../core/texts/de/live.js';
-import { bugClaims } from '../views/why/texts/de/bugs.js';
 import { wasm } from './packages.js';
 
 const readRecorded = async (path) => JSON.parse(await readFile(`www/pkg/recordings/${path}`, 'utf8'));
@@ -51,72 +49,12 @@ test('a reason is translated by its claims, whatever its English is', async () =
     ['paused', { nodes: ['n1'] }, 'n1 ist angehalten.'],
     ['event', { event: 'paused', who: 'n4' }, 'n4 ist angehalten.'],
     ['would-refuse', refusal, 'n2 würde nicht für n3 stimmen: Das Log von n3 ist leer.'],
-    ['role', { node: 'n1', role: 'backup', epoch: '2' }, 'English.'],
+    ['role', { node: 'n1', role: 'witness', epoch: '2' }, 'English.'],
     ['crashed', {}, 'English.'],
   ]) {
     assert.equal(translate('English.', [{ kind, values }]), german);
   }
   assert.equal(reasonFor({ choices: [{ reason: 'Stored without claims.' }] }, 0, translate), 'Stored without claims.');
-});
-
-test('the cause that an experiment has found is worded from its faults', async () => {
-  const { translate } = await loadLanguage('de');
-  const crash = (node, at, sustains = false) => ({ kind: 'crashes', values: { node, at, sustains } });
-  const isolation = { kind: 'event', values: { event: 'isolated', node: 'n2', at: '250.4ms', sustains: false } };
-  const result = { agreed: 4, failing: 4, schedules: 5, why: 'leads-at', node: 'n3', at: '2s' };
-  const repair = { place: 'first', lasts: true, steps: 'restart n1', why: 'takes-lead', after: '1s' };
-  const word = (kind, values, faults, others = []) =>
-    translate('English.', [{ kind, values: { ...result, ...values }, experiment: { faults, other_faults: others } }]);
-
-  assert.equal(
-    word('cause-replayed', { place: 'first' }, [crash('n4', '1s')], [crash('n1', '1s'), isolation]),
-    'Die Ursachen sind das Abschneiden von n2 bei 250ms sowie die Abstürze von n1 und n4 bei 1s.',
-  );
-  assert.equal(
-    word('cause-undone', repair, [crash('n1', '1s', true)], [isolation]),
-    'Der Absturz von n1 bei 1s hält diesen Zustand aufrecht. Am Anfang stand das Abschneiden von n2 bei 250ms. ' +
-      'Wenn du jetzt `restart n1` ausführen würdest, wäre n3 1s später stabiler Leader.',
-  );
-  assert.equal(
-    word('cause-replayed', { place: 'first', delays_commit: true }, [crash('n1', '1s', true)], [isolation]),
-    'Das Abschneiden von n2 bei 250ms und der Absturz von n1 bei 1s halten die Bestätigung auf.',
-  );
-  assert.equal(
-    word('cause-replayed', { place: 'further', steps: 'crash n1' }, [crash('n1', '1s')]),
-    'Ohne `crash n1` wäre n3 bei 2s Leader gewesen; das macht in 4 von 5 Abläufen den Unterschied.',
-  );
-});
-
-/** The kinds in a section of docs/kinds.md that are in use, each with the names of its values. */
-async function documentedKinds(section) {
-  const manual = await readFile(new URL('../../docs/kinds.md', import.meta.url), 'utf8');
-  const [lists] = manual.split(`<!-- generated: ${section} -->`)[1].split(/### Retired|<!-- end -->/);
-  return [...lists.matchAll(/^- `([\w-]+)`(?:: (.*))?/gm)].map(([, kind, values]) => [kind, values?.split(', ') ?? []]);
-}
-
-/**
- * Claims that quote an event or a text of the protocol, and those of questions that the stage never asks or rewords.
- */
-const CLAIMS_NOT_TRANSLATED = ['event', 'note', 'rule', 'no-violation'];
-
-test('every claim that the stage can show has a translation, which uses only values that its kind has', async () => {
-  const documented = new Map(await documentedKinds('claims'));
-  const claims = { ...stageClaims, ...bugClaims };
-  const needed = [...documented.keys()].filter((kind) => !CLAIMS_NOT_TRANSLATED.includes(kind));
-  // Some kinds occur only as the faults of an experiment.
-  const translated = new Set([...Object.keys(claims), ...Object.keys(faults).filter((kind) => documented.has(kind))]);
-  assert.deepEqual([...translated].sort(), needed.sort());
-  // The value `why` of a refusal comes with the event that the claim quotes.
-  documented.get('would-refuse').push('why');
-  // Only some claims of these kinds have the value, so the manual describes it above the generated list.
-  documented.get('leader-without-majority').push('command');
-  documented.get('can-be-overwritten').push('interim');
-  documented.get('other-entry').push('term');
-  documented.get('bug-acted').push('other');
-  for (const [kind, text] of Object.entries(claims)) {
-    for (const [, name] of String(text).matchAll(/(?<!\$)\{(\w+)\}/g))
-      assert.ok(documented.get(kind).includes(name), `${kind}: ${name}`);
-  }
 });
 
 test('a scene that an event tells, and a refusal, are translated whatever their English is', async () => {

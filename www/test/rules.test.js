@@ -5,9 +5,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SECTIONS, light } from '../views/why/figure-2.js';
 import { BEYOND, nodesOf, readReport } from '../views/why/report.js';
-import { texts as german } from '../views/why/texts/de.js';
-import { texts } from '../views/why/texts/en.js';
+import { rulesTexts } from '../views/why/texts.js';
 import { Playground } from './packages.js';
+
+const texts = rulesTexts('en');
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -187,7 +188,7 @@ test('each reported rule holds for its values, each change has its rule, and eve
     }
     if (!report) continue;
     for (const name of BEYOND) if (records[name]) beyond.add(name);
-    for (const language of [texts, german]) {
+    for (const language of ['en', 'de', 'zh-Hans'].map(rulesTexts)) {
       const { outcomes, sentence, notes } = light(report, language);
       const lines = [...outcomes.values()].flatMap((outcome) => outcome.lines);
       assert.doesNotMatch([sentence, ...notes.map(String), ...lines].join(), /undefined|NaN|n0/);

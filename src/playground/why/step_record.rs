@@ -139,7 +139,8 @@ pub(super) struct NodeRefusal {
     pub node: NodeId,
     pub description: Description,
     /// The rule behind it, if the protocol states one.
-    pub rule: Option<&'static str>,
+    /// The name and the sentence of the rule behind it.
+    pub rule: Option<(&'static str, &'static str)>,
 }
 
 /// One direction of a link, and a way in which it got worse.
@@ -161,6 +162,8 @@ pub(super) enum LinkFault {
 /// A rule that a node followed.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Rule {
+    /// Empty if the protocol doesn't name its rules.
+    pub name: &'static str,
     pub text: &'static str,
     pub section: &'static str,
     /// The weight of the event that it explains.
@@ -348,10 +351,10 @@ impl StepRecord {
 
     /// Records what a node's protocol has reported: the rule it followed, and any request, election or refusal.
     pub(super) fn add_note(&mut self, node: NodeId, note: &dyn DescribeNote, remark: Option<&Remark>) {
-        let rule = note.rule();
-        if let Some(text) = rule {
+        let rule = note.named_rule();
+        if let Some((name, text)) = rule {
             let Description { weight, section, .. } = note.describe_with_kind();
-            self.rules.push(Rule { text, section, weight });
+            self.rules.push(Rule { name, text, section, weight });
         }
         self.applied.extend(note.applied_request().map(|applied| (node, applied)));
         self.lead_attempts.extend(note.lead_attempt().map(|attempt| (node, attempt)));

@@ -119,6 +119,12 @@ pub trait DescribeNote {
         None
     }
 
+    /// A name for that rule, and its sentence. The web app finds the translation of a built-in rule by this name.
+    #[doc(hidden)]
+    fn named_rule(&self) -> Option<(&'static str, &'static str)> {
+        self.rule().map(|text| ("", text))
+    }
+
     /// The client's request that the node applied or answered, if the event is about one.
     fn applied_request(&self) -> Option<AppliedRequest> {
         None

@@ -128,17 +128,27 @@ impl DescribeNote for Note {
     }
 
     fn rule(&self) -> Option<&'static str> {
+        self.named_rule().map(|(_, text)| text)
+    }
+
+    fn named_rule(&self) -> Option<(&'static str, &'static str)> {
         match self {
-            Note::Rejected { .. } => Some("An acceptor that has promised a ballot rejects all lower ballots."),
-            Note::Yields { .. } => {
-                Some("Acceptors that have promised the higher ballot reject this leader's proposals.")
+            Note::Rejected { .. } => {
+                Some(("promise", "An acceptor that has promised a ballot rejects all lower ballots."))
             }
-            Note::GivesUp { .. } => {
-                Some("The command may still be chosen later, because no acceptor forgets what it has accepted.")
+            Note::Yields { .. } => Some((
+                "higher-ballot",
+                "Acceptors that have promised the higher ballot reject this leader's proposals.",
+            )),
+            Note::GivesUp { .. } => Some((
+                "chosen-later",
+                "The command may still be chosen later, because no acceptor forgets what it has accepted.",
+            )),
+            Note::NoQuorum { .. } => {
+                Some(("other-leader", "Another leader may be able to reach a majority of the acceptors."))
             }
-            Note::NoQuorum { .. } => Some("Another leader may be able to reach a majority of the acceptors."),
             Note::Waits { .. } => {
-                Some("All processes apply the commands in slot order, so that their stores stay equal.")
+                Some(("slot-order", "All processes apply the commands in slot order, so that their stores stay equal."))
             }
             _ => None,
         }

@@ -364,30 +364,40 @@ impl DescribeNote for Note {
     }
 
     fn rule(&self) -> Option<&'static str> {
+        self.named_rule().map(|(_, text)| text)
+    }
+
+    fn named_rule(&self) -> Option<(&'static str, &'static str)> {
         Some(match self {
             Note::VoteRefused { why, .. } => why.rule(),
             Note::StaleAppend { .. } => {
-                "A node rejects messages from an earlier term's leader and replies with its own term."
+                ("stale-append", "A node rejects messages from an earlier term's leader and replies with its own term.")
             }
-            Note::LogMismatch { .. } => {
-                "A follower accepts new entries only if it has the entry just before them. Otherwise the leader tries earlier entries."
-            }
-            Note::ConflictRemoved { .. } => {
-                "If a follower's log differs from its leader's log, the follower removes its own entries from there on."
-            }
+            Note::LogMismatch { .. } => (
+                "previous-entry",
+                "A follower accepts new entries only if it has the entry just before them. Otherwise the leader tries earlier entries.",
+            ),
+            Note::ConflictRemoved { .. } => (
+                "conflict",
+                "If a follower's log differs from its leader's log, the follower removes its own entries from there on.",
+            ),
             Note::ElectionStarted { why, .. } | Note::PreVoteStarted { why, .. } => why.rule(),
-            Note::Elected { .. } => "A candidate that gets the votes of a majority leads that term.",
-            Note::SteppedDown { .. } => "A node that hears of a later term becomes a follower.",
-            Note::Committed { led: true, .. } => {
-                "A leader commits an entry of its own term once a majority has it on disk, and with it all earlier entries."
+            Note::Elected { .. } => {
+                ("majority-elects", "A candidate that gets the votes of a majority leads that term.")
             }
-            Note::LeaderRecognized { .. } => "A node follows the leader of its term.",
-            Note::Busy { .. } => "A leader limits how much uncommitted data it holds.",
-            Note::QuorumLost { .. } => {
-                "A leader that hears from no majority for an election timeout cannot commit anything, so it steps down."
-            }
+            Note::SteppedDown { .. } => ("later-term", "A node that hears of a later term becomes a follower."),
+            Note::Committed { led: true, .. } => (
+                "commit",
+                "A leader commits an entry of its own term once a majority has it on disk, and with it all earlier entries.",
+            ),
+            Note::LeaderRecognized { .. } => ("follow-leader", "A node follows the leader of its term."),
+            Note::Busy { .. } => ("uncommitted-limit", "A leader limits how much uncommitted data it holds."),
+            Note::QuorumLost { .. } => (
+                "quorum-lost",
+                "A leader that hears from no majority for an election timeout cannot commit anything, so it steps down.",
+            ),
             Note::LeaderRetired { .. } => {
-                "A leader that has removed itself stops leading once that change is committed."
+                ("leader-retires", "A leader that has removed itself stops leading once that change is committed.")
             }
             _ => return None,
         })

@@ -23,23 +23,27 @@ impl CampaignReason {
         }
     }
 
-    pub(super) fn rule(self) -> &'static str {
+    /// The name and the sentence.
+    pub(super) fn rule(self) -> (&'static str, &'static str) {
         match self {
             CampaignReason::Timeout => {
-                "A node that hears from no leader until its election timer runs out starts an election."
+                ("timeout", "A node that hears from no leader until its election timer runs out starts an election.")
             }
             CampaignReason::Retry => {
-                "A candidate that has not won when its election timer runs out starts a new election."
+                ("retry", "A candidate that has not won when its election timer runs out starts a new election.")
             }
-            CampaignReason::PreVoteWon => {
-                "With pre-vote, a node starts an election only if a majority says that it would vote for it."
-            }
-            CampaignReason::LeadershipTransfer(_) => {
-                "A leader can hand over leadership: it asks a node to start an election at once, without waiting for its timer."
-            }
-            CampaignReason::Operator => {
-                "An operator can tell a node to start an election without waiting for its timer. With pre-vote, it still asks first."
-            }
+            CampaignReason::PreVoteWon => (
+                "pre-vote",
+                "With pre-vote, a node starts an election only if a majority says that it would vote for it.",
+            ),
+            CampaignReason::LeadershipTransfer(_) => (
+                "transfer",
+                "A leader can hand over leadership: it asks a node to start an election at once, without waiting for its timer.",
+            ),
+            CampaignReason::Operator => (
+                "operator",
+                "An operator can tell a node to start an election without waiting for its timer. With pre-vote, it still asks first.",
+            ),
         }
     }
 }
@@ -85,22 +89,29 @@ impl VoteRefusal {
         }
     }
 
-    pub(super) fn rule(self) -> &'static str {
+    /// The name and the sentence.
+    pub(super) fn rule(self) -> (&'static str, &'static str) {
         match self {
-            VoteRefusal::OldTerm(_) => "A node refuses requests from earlier terms and replies with its own term.",
+            VoteRefusal::OldTerm(_) => {
+                ("stale-request", "A node refuses requests from earlier terms and replies with its own term.")
+            }
             VoteRefusal::VotedFor(_) => {
-                "A node votes for only one candidate in a term, so two nodes cannot win the same term."
+                ("one-vote", "A node votes for only one candidate in a term, so two nodes cannot win the same term.")
             }
-            VoteRefusal::LogBehind { .. } => {
-                "A node votes only for a candidate whose log is at least as up to date as its own: its last entry has a later term, or the same term and no lower index. So each new leader has all committed entries."
-            }
-            VoteRefusal::LeaderHeard => {
+            VoteRefusal::LogBehind { .. } => (
+                "up-to-date",
+                "A node votes only for a candidate whose log is at least as up to date as its own: its last entry has a later term, or the same term and no lower index. So each new leader has all committed entries.",
+            ),
+            VoteRefusal::LeaderHeard => (
+                "leader-heard",
                 "A node does not help to replace a leader that it has recently heard from, or may have heard from just \
-                 before a restart."
+                 before a restart.",
+            ),
+            VoteRefusal::IsLeader => {
+                ("leader-withholds", "A leader that withholds its vote helps no other node to replace it.")
             }
-            VoteRefusal::IsLeader => "A leader that withholds its vote helps no other node to replace it.",
             VoteRefusal::LowerPriority { .. } => {
-                "If two logs are equal, the node with the higher priority should lead."
+                ("priority", "If two logs are equal, the node with the higher priority should lead.")
             }
         }
     }

@@ -37,7 +37,7 @@ function progress(connection, decisions, texts) {
     const canSkip = connection.hello?.role === 'presenter' && !isSkipped && decided < size;
     return html`<li>
       <b>${node}</b>
-      <span>${texts.rules.words.of(decided, size)}</span>
+      <span>${texts.rules.words.of({ some: decided, all: size })}</span>
       <small>${isSkipped ? texts.skipped : texts.decided}</small>
       ${barTemplate(decided, size)}
       ${

@@ -52,7 +52,7 @@ export function verdictOf({ kind, outcome }, { rules: texts, newTerm }) {
 export const ruleTemplate = (kind, { rule, lines = [] }, texts) =>
   html`<div class="verdict-rule">
     <div>
-      ${texts.rules.rules[rule]} ${rule === 'newerTerm' ? texts.newTerm : ''}
+      ${/** @type {Record<string, string>} */ (texts.rules.rules)[rule]} ${rule === 'newerTerm' ? texts.newTerm : ''}
       <cite>${texts.figure}, ${CHECKS[kind][rule]}</cite>
     </div>
     ${lines.map((line) => html`<div class="verdict-values">${values(line)}</div>`)}

@@ -13,14 +13,13 @@ export { translated } from './catalogs.js';
  * @property {string} tag `en`
  * @property {ReturnType<typeof stageTexts>} texts
  * @property {import('./find-terms.js').Glossary} glossary
- * @property {(text: string, source?: import('./phrases.js').Source | import('../model/types.js').BareClaim[],
- *   ownClaims?: Kinds) => string} translate what a shipped story or the simulation says; other texts stay as they are.
- *   `source` is the event or the refusal that the text tells, or the claims that it consists of. `ownClaims` has the
- *   sentences for claims that only the caller shows.
+ * @property {(text: string, source?: import('./by-kind.js').Source | BareClaim[]) => string}
+ *   translate what a shipped story or the simulation says; other texts stay as they are. `source` is the event or the
+ *   refusal that the text tells, or the claims that it consists of.
  */
 
+/** @import { BareClaim } from '../model/types.js' */
 /** @import { FormerSentences } from './former-sentences.js' */
-/** @import { Kinds } from './phrases.js' */
 
 /**
  * @param {string} tag whose catalogs have loaded

@@ -1,7 +1,7 @@
 // Translates what a live cluster says. Only the readers of a translation load this.
 
 import { withTexts } from './catalogs.js';
-import { phrases } from './de/live.js';
+import { phrases } from './de/phrases.js';
 import { translatePhrases } from './phrases.js';
 import { loadArchive, storedEnglishTranslator } from './stored-english.js';
 import { translateClaims } from './translate-claims.js';
@@ -16,9 +16,9 @@ export async function loadTranslator(tag) {
     stored(text) === text && tag === 'de' ? translatePhrases(text, phrases) : stored(text);
 
   /** @type {import('./languages.js').Language['translate']} */
-  const translate = (text, source, ownClaims) => {
+  const translate = (text, source) => {
     if (!source) return translateStored(text);
-    const byKind = Array.isArray(source) ? translateClaims(source, tag, ownClaims) : translateEvent(source, tag);
+    const byKind = Array.isArray(source) ? translateClaims(source, tag) : translateEvent(source, tag);
     return byKind ?? translateStored(text);
   };
   return { translate, formerSentences: archive?.formerSentences };

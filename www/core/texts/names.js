@@ -1,6 +1,6 @@
 // The names of the page, which core/model/names.js has, in the reader's language.
 
-import { reword } from '../model/names.js';
+import { localName, reword } from '../model/names.js';
 import { plainText } from './plain-text.js';
 
 /** Between Chinese characters, between one and a quotation, and next to full-width punctuation. */
@@ -20,14 +20,16 @@ export const tidySpaces = (text) => text.replace(NEEDLESS_SPACE, '');
  * them.
  *
  * @param {string} text
- * @param {Pick<import('./languages.js').Language, 'translate' | 'texts'>} language of the text
+ * @param {Pick<import('./languages.js').Language, 'tag' | 'texts'>} language of the text
  */
-export const pageNames = (text, language) => plainText(pageNamesWithCode(text, language), language.texts.quotes);
+export const pageNames = (text, language) =>
+  tidySpaces(plainText(pageNamesWithCode(text, language), language.texts.quotes));
 
 /**
  * The same with backticks, for `withCode`.
  *
  * @param {string} text
- * @param {Pick<import('./languages.js').Language, 'translate'>} language
+ * @param {Pick<import('./languages.js').Language, 'tag'>} language
  */
-export const pageNamesWithCode = (text, { translate }) => reword(text).replace(/\bclient(?= \d)/g, translate('client'));
+export const pageNamesWithCode = (text, { tag }) =>
+  tidySpaces(reword(text).replace(/\bclient \d+/g, (name) => localName(name, tag)));

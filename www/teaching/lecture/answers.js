@@ -1,5 +1,6 @@
 // Makes answers of "Why?" short enough for the audience to read.
 
+import { translateClaim } from '../../views/why/claim-words.js';
 import { lectureTexts } from './texts/lecture.js';
 
 /** @typedef {import('../../core/model/types.js').AnswerClaim} AnswerClaim */
@@ -34,12 +35,12 @@ const EXPERIMENT_NOTES = ['schedules-agree', 'no-cause', 'budget-spent', ...BUG_
  * @param {import('../../core/model/types.js').Answer} answer
  * @param {Language} language
  */
-export function entryLines({ claims, details_from: detailsFrom }, { translate }) {
+export function entryLines({ claims, details_from: detailsFrom }, language) {
   // The details of a discarded entry are about the one that has replaced it.
   const lines = claims
     .slice(0, detailsFrom)
     .filter(({ kind }) => !ASIDES.includes(kind))
-    .map((claim) => ({ kind: claim.kind, text: translate(claim.text, [claim]) }));
+    .map((claim) => ({ kind: claim.kind, text: translateClaim(claim.text, claim, language) }));
   const verdicts = lines.filter(({ kind }) => VERDICTS.includes(kind));
   const notCommitted = lines.filter(({ kind }) => kind === 'not-committed');
   const reasons = lines.filter((line) => !verdicts.includes(line) && !notCommitted.includes(line));

@@ -45,7 +45,7 @@ export function reasonFor(question, at, translate) {
   const isLecturersChoice = Boolean(choice.label);
   if (isLecturersChoice) return choice.reason;
   if (because && kind === 'yes-no') return translate(because);
-  return pageNames(translate(choice.reason, claims?.[at]), { ...ENGLISH, translate });
+  return pageNames(translate(choice.reason, claims?.[at]), ENGLISH);
 }
 
 /**

@@ -5,8 +5,8 @@ import { stepCaptions } from '../story/words.js';
 import { formatMoment } from '../../core/model/format.js';
 import { bareClaim, violationTextOf, wordViolationText } from '../../core/texts/bare-claim.js';
 import { pageNamesWithCode } from '../../core/texts/names.js';
+import { translateClaim } from './claim-words.js';
 import { wordStepsAndTimes } from './page-words.js';
-import { whyTexts } from './texts/why.js';
 
 /** @import { Answer, AnswerClaim, BareClaim, ChainLink } from '../../core/model/types.js' */
 /** @import { Language } from '../../core/texts/languages.js' */
@@ -24,15 +24,17 @@ import { whyTexts } from './texts/why.js';
 /** @typedef {{ reasons: Reason[], causes: Cause[] }} WordedAnswer */
 
 /**
- * What a claim is translated from. A translation tells the event of a violation as the stage does, and needs the
- * protocol to choose terms such as "term" or "view".
+ * A translation tells the event of a violation as the stage does, and needs the protocol to choose terms such as "term"
+ * or "view".
  *
+ * @param {string} english
  * @param {BareClaim} claim
  * @param {string} protocol
+ * @param {Language} language
  */
-function sourceOf(claim, protocol) {
-  if (claim.values.event === 'violation') return { ...claim, kind: 'broken' };
-  return [{ ...claim, values: { protocol, ...claim.values } }];
+function inLanguage(english, claim, protocol, language) {
+  if (claim.values.event === 'violation') return language.translate(english, { ...claim, kind: 'broken' });
+  return translateClaim(english, { ...claim, values: { protocol, ...claim.values } }, language);
 }
 
 /**
@@ -52,10 +54,8 @@ function withNamedViolation(claim, session) {
  * @param {Language} language
  */
 function wordClaim(claim, session, language) {
-  const source = sourceOf(bareClaim(claim, session.view), session.vocabulary.protocol);
   const english = withNamedViolation(claim, session);
-  const { quotedRules, claims } = whyTexts(language.tag);
-  const translated = quotedRules[english] ?? language.translate(english, source, claims);
+  const translated = inLanguage(english, bareClaim(claim, session.view), session.vocabulary.protocol, language);
   const text = wordStepsAndTimes(pageNamesWithCode(translated, language), claim, session, language);
   // An ID such as `n1` and a command such as `x=1` keep their small letter.
   return text.replace(/^[a-z](?!\d|\S*=)/, (first) => first.toUpperCase());
@@ -134,7 +134,7 @@ export function wordAnswer(answer, session, language) {
 export const momentLabels = (chain, words) =>
   chain.map(({ at, steps }, index) => {
     const isSameTime = index > 0 && formatMoment(chain[index - 1].at) === formatMoment(at);
-    return isSameTime ? words.event(steps) : formatMoment(at);
+    return isSameTime ? words.event({ steps }) : formatMoment(at);
   });
 
 /**

@@ -3,6 +3,7 @@
 import { html, nothing, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { formatMoment } from '../../core/model/format.js';
+import { localName } from '../../core/model/names.js';
 import { withCode } from '../../core/widgets/code.js';
 import { focusedElement } from '../../core/widgets/focus.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
@@ -221,13 +222,13 @@ export class Causes {
    */
   #holderField({ index, node = '' }) {
     const words = this.#words;
-    const { translate } = this.#options.language;
+    const { tag } = this.#options.language;
     const choose = (/** @type {Event} */ { target }) =>
       this.#ask(entryQuestion({ index, node: /** @type {HTMLSelectElement} */ (target).value }));
     // For a server without this entry, the answer would be about that of another server.
     const option = (/** @type {View['nodes'][number]} */ { id, name, node: log }) =>
       html`<option value=${id} ?disabled=${log.last_slot < index} .selected=${live(id === node)}>
-        ${translate(name)}
+        ${localName(name, tag)}
       </option>`;
     return html`<label>
       ${words.holder}
@@ -247,8 +248,9 @@ export class Causes {
         this.#host.querySelector('select')?.focus();
       future.leave();
     };
+    const { name, position: step, length: steps } = future;
     return html`<p class="future">
-      ${this.#words.branch(future.name, future.position, future.length)}
+      ${steps > 0 ? this.#words.branchAtStep({ name, step, steps }) : this.#words.branch({ name })}
       ${this.#options.stage?.isVisible ? nothing : future.ending}
       <button type="button" @click=${leave}>${this.#words.leaveBranch}</button>
     </p>`;
@@ -286,7 +288,7 @@ export class Causes {
     const { isPending, isWaiting, isOutdated } = this.#inquiry;
     const words = this.#words;
     const wordMoment = isOutdated ? words.trueAt : words.at;
-    const moment = wordMoment(formatMoment(at), steps);
+    const moment = wordMoment({ time: formatMoment(at), steps });
     const notice = this.#isPlaying && !isWaiting ? words.outdatedUntilPause : words.outdated;
     const goBack = html`<button type="button" title=${moment} @click=${() => this.#inquiry.visit(steps)}>
       ${isPending ? words.goBack : words.goThere}
@@ -311,8 +313,9 @@ export class Causes {
       ${this.#inquiry.futureOf(claim)?.isPlaying ? words.stop : words.showMe}
     </button>`;
     return html`<li>
-      ${sentenceTemplate(text)} ${link ? this.#momentButton(link.steps, words.event(link.steps), text) : nothing}
-      ${citation(section)} ${hasFuture(claim) ? showMe : nothing}
+      ${sentenceTemplate(text)}
+      ${link ? this.#momentButton(link.steps, words.event({ steps: link.steps }), text) : nothing}
+      ${citation(section, this.#options.language.tag)} ${hasFuture(claim) ? showMe : nothing}
     </li>`;
   }
 
@@ -339,7 +342,7 @@ export class Causes {
     const item = (/** @type {Cause} */ { link, text, section }, /** @type {number} */ index) =>
       html`<li aria-current=${this.#inquiry.isAt(link.steps) ? 'true' : 'false'}>
         ${this.#momentButton(link.steps, labels[index], text)}
-        <span>${sentenceTemplate(text)} ${citation(section)}</span>
+        <span>${sentenceTemplate(text)} ${citation(section, this.#options.language.tag)}</span>
       </li>`;
     return html`<h2>${words.events}</h2>
       <ol class="causes">

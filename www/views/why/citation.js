@@ -1,16 +1,24 @@
 // A section of a paper, as a link if the paper is online.
 
 import { html, nothing } from 'lit-html';
+import { citationTexts } from './texts/citation.js';
 
 const PAPERS = [{ prefix: 'Raft §', url: 'https://raft.github.io/raft.pdf' }];
 
 /** @param {string} section for example `Raft §5.2` */
 export const paperUrl = (section) => PAPERS.find(({ prefix }) => section.startsWith(prefix))?.url;
 
-/** @param {string} section may be empty */
-export function citation(section) {
+/**
+ * @param {string} section may be empty
+ * @param {string} [tag] of a language
+ */
+export function citation(section, tag = 'en') {
   if (section === '') return nothing;
+  const texts = citationTexts(tag);
+  const label = section
+    .replace(/\bFigure (\d+)/g, (_, number) => texts.figure({ number }))
+    .replace('dissertation', texts.dissertation);
   const url = paperUrl(section);
-  const link = html`<a href=${url} target="_blank" rel="noopener" title="Opens the paper in a new tab">${section}</a>`;
-  return html`<cite>${url ? link : section}</cite>`;
+  const link = html`<a href=${url} target="_blank" rel="noopener" title=${texts.opensPaper}>${label}</a>`;
+  return html`<cite>${url ? link : label}</cite>`;
 }

@@ -1,5 +1,4 @@
-// The rules of Figure 2 of the paper, and what each of them shows of a report. The sentences are in
-// views/why/texts/en.js.
+// The rules of Figure 2 of the paper, and what each of them shows of a report. The sentences are in texts.js.
 //
 // In a line of values, *3* is a number and {3} a term, which gets its color.
 
@@ -7,7 +6,7 @@ import { BEYOND, nodesOf } from './report.js';
 
 /** @typedef {import('./report.js').Report} Report */
 /** @typedef {import('./report.js').Values} Values */
-/** @typedef {typeof import('./texts/en.js').texts} Texts */
+/** @typedef {ReturnType<typeof import('./texts.js').rulesTexts>} Texts */
 /** @typedef {keyof Texts['notes']} NoteKey */
 
 /** Figure 2 numbers only what a receiver does. */
@@ -20,6 +19,13 @@ export const SECTIONS = {
   leader: ['heartbeat', 'command', 'sendEntries', 'accepted', 'rejected', 'commit'],
 };
 export const NUMBERED = ['requestVote', 'appendEntries'];
+/** The variables of Figure 2, by where they live. */
+export const STATE = /** @type {const} */ ([
+  { place: 'disk', variables: ['currentTerm', 'votedFor', 'log'] },
+  { place: 'memory', variables: ['commitIndex', 'lastApplied'] },
+  { place: 'leader', variables: ['nextIndex', 'matchIndex'] },
+]);
+export const ARRAYS = ['log', 'nextIndex', 'matchIndex'];
 /** These rules have two lines of values, and the others one. */
 export const TWO_LINES = ['vote', 'previousEntry', 'followCommit', 'countVotes', 'commit'];
 
@@ -53,6 +59,15 @@ const slice = (first, last) => `log[*${first === last ? first : `${first}…${la
  * @param {number} after
  */
 const change = (before, after) => (before === after ? `*${after}*` : `*${before} → ${after}*`);
+/**
+ * The values with which a sentence names some entries.
+ *
+ * @param {number} first
+ * @param {number} last
+ */
+const range = (first, last) => ({ first, last, isOne: first === last });
+/** @type {(index: number, own: number, sent: number) => string} */
+const compareTerms = (index, own, sent) => `log[*${index}*].term {${own}} ${own === sent ? '=' : '≠'} {${sent}}`;
 /** @param {number} bits */
 const names = (bits) => nodesOf(bits).join(' ') || '–';
 
@@ -65,10 +80,11 @@ const names = (bits) => nodesOf(bits).join(' ') || '–';
  */
 function count(bits, { voters, oldVoters }, { words }) {
   const counts = [voters, oldVoters].filter(Boolean).map((all) => [bits & all, all].map((set) => nodesOf(set).length));
+  const both = (/** @type {string[]} */ [first, second]) => (second ? words.both({ first, second }) : (first ?? ''));
   return {
     isMajority: counts.every(([yes, all]) => yes > all / 2),
-    text: counts.map(([yes, all]) => words.of(yes, all)).join(words.and),
-    needed: counts.map(([, all]) => Math.floor(all / 2) + 1).join(words.and),
+    text: both(counts.map(([some, all]) => words.of({ some, all }))),
+    needed: both(counts.map(([, all]) => `${Math.floor(all / 2) + 1}`)),
   };
 }
 
@@ -86,7 +102,7 @@ const checkTerm =
     // Figure 2 lets a request pass exactly if its term is not stale.
     deviates: passes ? term < own : term >= own,
     ...(!passes && { rank: 9 }),
-    sentence: passes ? said.termAccepted(node, term) : said.termRefused(node, term, own),
+    sentence: passes ? said.termAccepted({ node, term }) : said.termRefused({ node, term, own }),
   });
 
 /**
@@ -103,7 +119,7 @@ const RULES = {
       hasFired: true,
       lines: [`commitIndex *${commit}* > lastApplied *${applied}* ⇒ ${slice(applied + 1, commit)}`],
       rank: 1,
-      sentence: said.apply(node, commit),
+      sentence: said.apply({ node, index: commit }),
     };
   },
   newerTerm: ({ term, own, follows }, { node }, { said }) => ({
@@ -111,7 +127,7 @@ const RULES = {
     lines: [`term {${term}} > currentTerm {${own}}`],
     deviates: !follows,
     rank: 5,
-    sentence: said.newerTerm(node, term, follows),
+    sentence: said.newerTerm({ node, term, follows: Boolean(follows) }),
   }),
 
   voteTerm: checkTerm('voteGranted'),
@@ -134,7 +150,7 @@ const RULES = {
       ],
       deviates: Boolean(grants) !== shouldGrant,
       rank: 8,
-      sentence: said.vote[why](node, from, voted),
+      sentence: said.vote[why]({ node, from, voted }),
     };
   },
 
@@ -142,10 +158,10 @@ const RULES = {
   previousEntry: ({ index, term, ownTerm, last, compacted, passes }, { node, records }, { said, words }) => {
     const isCompacted = index > 0 && index < compacted;
     const isMissing = index > last;
-    let own = `log[*${index}*].term {${ownTerm}} ${term === ownTerm ? '=' : '≠'} {${term}}`;
-    if (isMissing) own = words.missing(index, last);
-    else if (isCompacted) own = words.compacted(index);
-    else if (index === 0) own = words.start();
+    let own = compareTerms(index, ownTerm, term);
+    if (isMissing) own = words.missing({ last });
+    else if (isCompacted) own = words.compacted({ index });
+    else if (index === 0) own = words.start;
     const shouldPass = isCompacted || (!isMissing && term === ownTerm);
     const whyNot = isMissing ? 'missing' : 'differs';
     const why = passes ? 'passed' : whyNot;
@@ -154,25 +170,28 @@ const RULES = {
       lines: [`prevLogIndex *${index}*, prevLogTerm {${term}}`, `${own}${passes ? '' : ' ⇒ *success = false*'}`],
       deviates: Boolean(passes) !== shouldPass,
       ...(!passes && { rank: 9 }),
-      ...(!records.invalid && { sentence: said.previousEntry[why](node, index, ownTerm, term) }),
+      ...(!records.invalid && { sentence: said.previousEntry[why]({ node, index, own: ownTerm, term }) }),
       notes: [isCompacted && 'compacted'],
     };
   },
   conflict: ({ index, ownTerm, term, last }, { node }, { said, words }) => ({
     hasFired: true,
-    lines: [
-      `log[*${index}*].term {${ownTerm}} ${term === ownTerm ? '=' : '≠'} {${term}} ⇒ ${words.drop} ${slice(index, last)}`,
-    ],
+    lines: [`${compareTerms(index, ownTerm, term)} ⇒ ${words.drop({ entries: slice(index, last) })}`],
     deviates: term === ownTerm,
     rank: 9,
-    sentence: said.conflict(node, index),
+    sentence: said.conflict({ node, index }),
   }),
   append: ({ after, count: sent, added }, { node }, { said, words }) => {
     const first = after + sent - added + 1;
     const last = after + sent;
     if (added === 0)
-      return { hasFired: false, lines: [sent ? words.noneNew(slice(after + 1, last)) : words.noEntries] };
-    return { hasFired: true, lines: [`+ ${slice(first, last)}`], rank: 8, sentence: said.append(node, first, last) };
+      return { hasFired: false, lines: [sent ? words.noneNew({ entries: slice(after + 1, last) }) : words.noEntries] };
+    return {
+      hasFired: true,
+      lines: [`+ ${slice(first, last)}`],
+      rank: 8,
+      sentence: said.append({ node, ...range(first, last) }),
+    };
   },
   followCommit: ({ leaderCommit, end, before, after }, { node }, { said }) => ({
     hasFired: after !== before,
@@ -183,7 +202,7 @@ const RULES = {
         : '',
     ],
     deviates: after !== Math.max(before, Math.min(leaderCommit, end)),
-    ...(after !== before && { rank: 6, sentence: said.followCommit(node, before, after) }),
+    ...(after !== before && { rank: 6, sentence: said.followCommit({ node, before, after }) }),
     notes: [leaderCommit > before && end < before && 'neverLower'],
   }),
 
@@ -195,24 +214,24 @@ const RULES = {
     hasFired: true,
     lines: [`currentTerm {${term}}`],
     rank: 7,
-    sentence: said.followerTimeout(node),
+    sentence: said.followerTimeout({ node }),
   }),
 
   startElection: ({ term, asked }, { node }, { said }) => ({
     hasFired: true,
     lines: [`currentTerm {${term}}, votedFor *${node}*${asked ? ` → ${names(asked)}` : ''}`],
     rank: 6,
-    sentence: said.startElection(node, term),
+    sentence: said.startElection({ node, term }),
   }),
   countVotes: (values, { node }, texts) => {
     const { votes, wins, oldVoters } = values;
     const { isMajority, text, needed } = count(votes, values, texts);
     return {
       hasFired: wins > 0,
-      lines: [`${texts.words.votes} *${names(votes)}*`, `*${text}*, ${texts.words.needs(needed)}`],
+      lines: [texts.words.votes({ nodes: names(votes) }), texts.words.needs({ votes: text, needed })],
       deviates: Boolean(wins) !== isMajority,
       rank: wins ? 8 : 3,
-      sentence: texts.said[wins ? 'wins' : 'counts'](node, text),
+      sentence: texts.said[wins ? 'wins' : 'counts']({ node, votes: text }),
       notes: [oldVoters > 0 && 'joint'],
     };
   },
@@ -220,19 +239,19 @@ const RULES = {
     hasFired: true,
     lines: [`leaderId *${from}*, term {${term}}`],
     rank: 10,
-    sentence: said.leaderFound(node, from),
+    sentence: said.leaderFound({ node, from }),
   }),
   candidateTimeout: ({ term }, { node }, { said }) => ({
     hasFired: true,
     lines: [`currentTerm {${term}}`],
     rank: 7,
-    sentence: said.candidateTimeout(node, term),
+    sentence: said.candidateTimeout({ node, term }),
   }),
 
   heartbeat: ({ to, isFirst }, { node }, { said }) => ({
     hasFired: true,
     lines: [`→ ${names(to)}`],
-    sentence: said.heartbeat(node),
+    sentence: said.heartbeat({ node }),
     notes: [!isFirst && 'heartbeat'],
   }),
   command: ({ last, term }, { node, records }, { said }) => {
@@ -241,7 +260,7 @@ const RULES = {
       hasFired: true,
       lines: [`+ ${slice(first, last)}, term {${term}}`],
       rank: 6,
-      sentence: said.command(node, first, last),
+      sentence: said.command({ node, ...range(first, last) }),
     };
   },
   sendEntries: ({ last, next, end }, { node, records: { sendEntries = [] } }, { said, words }) => {
@@ -253,21 +272,21 @@ const RULES = {
       hasFired: true,
       lines: [`${words.lastIndex} *${last}* ≥ nextIndex *${next}* → ${to}${more}`],
       rank: 2,
-      sentence: said.sendEntries(node, next, end, to.replaceAll(' ', ', ')),
+      sentence: said.sendEntries({ node, ...range(next, end), to: to.replaceAll(' ', ', ') }),
     };
   },
   accepted: ({ index, oldMatch, match, oldNext, next }, { node, from }, { said }) => ({
     hasFired: true,
     lines: [`matchIndex[${from}] ${change(oldMatch, match)}, nextIndex[${from}] ${change(oldNext, next)}`],
     ...(match > oldMatch && { rank: 4 }),
-    sentence: match > oldMatch ? said.accepted(node, from, index) : said.knownBefore(node, from),
+    sentence: match > oldMatch ? said.accepted({ node, from, index }) : said.knownBefore({ node, from }),
     notes: [match > oldMatch && oldNext > match && 'pipeline'],
   }),
   rejected: ({ index, oldNext, next, retries }, { node, from }, { said }) => ({
     hasFired: retries > 0,
     lines: [`prevLogIndex *${index}* ⇒ nextIndex[${from}] ${change(oldNext, next)}`],
     rank: 6,
-    sentence: retries ? said.rejected(node, from, next) : said.outdated(node, from),
+    sentence: retries ? said.rejected({ node, from, next }) : said.outdated({ node, from }),
     notes: [retries > 0 && next < index && 'jumps'],
   }),
   commit: (values, { node }, texts) => {
@@ -285,7 +304,7 @@ const RULES = {
       ],
       deviates: Boolean(commits) !== (isMajority && term === own),
       rank: why === 'waits' ? 3 : 7,
-      sentence: texts.said.commit[why](node, n, text),
+      sentence: texts.said.commit[why]({ node, index: n, stored: text }),
       notes: [oldVoters > 0 && 'joint'],
     };
   },
@@ -324,14 +343,14 @@ export function light(report, texts) {
   let sentence = main?.sentence;
   if (sentence === undefined) {
     // No rule has anything to say, so the first note about something beyond Figure 2 becomes the sentence.
-    sentence = `${texts.beyond}: ${texts.notes[beyond[0]]}`;
+    sentence = texts.twoSentences({ first: texts.beyond, second: texts.notes[beyond[0]] });
     noteKeys.delete(beyond[0]);
   }
 
   return {
     outcomes,
     lit,
-    sentence: main?.deviates ? `${sentence} ${texts.deviates}` : sentence,
+    sentence: main?.deviates ? texts.twoSentences({ first: sentence, second: texts.deviates }) : sentence,
     notes: [...noteKeys].map((key) => texts.notes[key]),
     isRoutine: beyond.length === 0 && (!main || importanceOf(main) === 0),
   };
@@ -362,7 +381,7 @@ function checkRules(report, texts) {
   const answers = records.answerClient?.map(({ index, client }) => `log[*${index}*] → c${client}`) ?? [];
   if (answers.length > 0) {
     const command = outcomes.get('command');
-    const line = [...(command?.lines ?? []), `${texts.words.answer} ${answers.join(', ')}`].join('; ');
+    const line = [...(command?.lines ?? []), texts.words.answer({ answers: answers.join(', ') })].join('; ');
     outcomes.set('command', { ...command, hasFired: true, lines: [line] });
   }
   return outcomes;

@@ -5,8 +5,6 @@
 
 import { errorMessage } from '../../core/model/errors.js';
 import { truncate } from '../../core/model/format.js';
-import { reword } from '../../core/model/names.js';
-import { displayName } from '../../core/model/selectors.js';
 import { queryError } from '../../core/session/explain.js';
 import { runToGoal } from '../../core/session/long-run.js';
 import { CANCELLED, DONE, fromErrorText, isAccepted, refused } from '../../core/session/result.js';
@@ -14,7 +12,7 @@ import { Session } from '../../core/session/session.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { pauseStageAt } from '../story/pause-at.js';
-import { labelOfStep, wordStepsAndTimes } from './page-words.js';
+import { branchName } from './branch-name.js';
 import { WatchedEntry, isAboutEntry } from './watched-entry.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
@@ -30,43 +28,6 @@ const MINOR_VERBS = ['drop', 'flush'];
 /** A long experiment shows so many moments of its beginning, which has the change, and as many of its end. */
 const MOMENTS_SHOWN = 12;
 const MAX_NAME = 80;
-
-/**
- * @param {AnswerClaim} claim
- * @param {Session} session
- */
-function branchName(claim, session) {
-  const { kind, values, experiment } = claim;
-  const { view, vocabulary } = session;
-  // Branches belong to the Lab, which is in English.
-  const word = (/** @type {string} */ text) => wordStepsAndTimes(reword(text), claim, session, ENGLISH);
-  const faults = (experiment?.faults ?? []).map(({ text, values: { at } }) =>
-    word(text.replace(/\.$/, at ? ` at ${at}` : '')),
-  );
-  switch (kind) {
-    case 'cause-undone': {
-      const steps = String(values.steps).split(', ');
-      return `After ${steps.map((step) => labelOfStep(step, session, ENGLISH) ?? step).join(', ')}`;
-    }
-    case 'cause-replayed':
-      return `Replay without: ${faults.join('; ').replace(/\B`|`\B/g, '')}`;
-    case 'option-helps':
-      return word(`With ${values.option} = ${values.value}`);
-    case 'repair':
-      return `${values.node} removed and added`;
-    case 'add-helps':
-      return `${values.node} added`;
-    case 'write-lost':
-      return 'With a new read';
-    case 'passes':
-      return 'Running on unchanged';
-    default: {
-      const verb = kind === 'can-be-committed' ? 'commits' : 'overwrites';
-      const noun = vocabulary.slots === 'slots' ? 'slot' : 'entry';
-      return `${displayName(view, `${values.node}`)} ${verb} ${noun} ${values.slot}`;
-    }
-  }
-}
 
 /**
  * The steps of a run at which more than a detail happens, and its last one.
@@ -94,6 +55,7 @@ async function findMoments(copy, start) {
 export class Future {
   #app;
   #stage;
+  #language;
   origin;
   #claim;
   #schedule;
@@ -115,16 +77,18 @@ export class Future {
    * @param {Origin} origin
    * @param {AnswerClaim} claim
    * @param {import('../story/player.js').StoryPlayer} [stage]
+   * @param {import('../../core/texts/languages.js').Language} [language]
    */
-  constructor(app, origin, claim, stage) {
+  constructor(app, origin, claim, stage, language = ENGLISH) {
     this.#app = app;
     this.#stage = stage;
+    this.#language = language;
     this.origin = origin;
     this.#claim = claim;
     this.#schedule = claim.schedule;
     this.#experiment = claim.experiment;
     this.start = claim.experiment?.shared_steps ?? origin.steps;
-    this.name = truncate(branchName(claim, app.session), MAX_NAME);
+    this.name = truncate(branchName(claim, app.session, language), MAX_NAME);
   }
 
   get length() {
@@ -139,7 +103,7 @@ export class Future {
   /** What has become of its entry, once that is on screen. */
   get ending() {
     const isAtEnd = this.position === this.length;
-    return isAtEnd ? this.#entry?.captions(ENGLISH, this.#app.session.vocabulary.protocol).last : undefined;
+    return isAtEnd ? this.#entry?.captions(this.#language, this.#app.session.vocabulary.protocol).last : undefined;
   }
 
   /**
@@ -262,7 +226,7 @@ export class Future {
   /** The run with this future, as a scenario. */
   async #write() {
     if (isAboutEntry(this.#claim)) {
-      // The Lab is in English, but the captions of its stage may need a translation.
+      // The captions of the stage may need a translation that is still loading.
       const trial = await this.#openOrigin().then(withTexts);
       this.#entry = new WatchedEntry(this.#claim, trial);
       trial.free();

@@ -5,6 +5,7 @@
 
 import { explain } from '../../core/session/explain.js';
 import { errorMessage } from '../../core/model/errors.js';
+import { tidySpaces } from '../../core/texts/names.js';
 import { wordAnswer } from './answer.js';
 import { Future } from './future.js';
 import { withTranslatedNames } from './page-words.js';
@@ -267,7 +268,7 @@ export class Inquiry {
     const standing = session.vocabulary.protocol === 'raft' ? ['elections'] : [];
     const offered = [...new Set([...suggested, ...standing, question])].map((each) => ({
       question: each,
-      label: labelOf(each, namedView, words),
+      label: tidySpaces(labelOf(each, namedView, words)),
     }));
     // An earlier answer may have given the first question a label of its own, by which the reader would look for it.
     const isFitting = question === suggested[0];
@@ -295,7 +296,7 @@ export class Inquiry {
       // A question that the reader has picked keeps its label, unless that names the entry which replaced the subject.
       const isRelabeled = isFitting || answer.subject.kind === 'overwritten';
       const asked = offered.find((each) => each.question === question);
-      if (asked && isRelabeled) asked.label = labelOfSubject(answer, view, words) ?? asked.label;
+      if (asked && isRelabeled) asked.label = tidySpaces(labelOfSubject(answer, view, words) ?? asked.label);
       this.reply = { question, offered, answer, worded: wordAnswer(answer, session, this.#language) };
     } catch (error) {
       this.reply = { question, offered, error: errorMessage(error) };
@@ -378,7 +379,7 @@ export class Inquiry {
    * @param {Origin} origin of its answer
    */
   openFuture(claim, origin) {
-    const future = this.futureOf(claim) ?? new Future(this.#app, origin, claim, this.#stage);
+    const future = this.futureOf(claim) ?? new Future(this.#app, origin, claim, this.#stage, this.#language);
     this.#futures.set(futureKey(origin, claim), future);
     return future;
   }

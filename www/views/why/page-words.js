@@ -1,13 +1,16 @@
 // Writes the steps and the times of an answer as the rest of the page does. The simulation writes them as scripts do.
 
-import { formatDuration, formatMoment } from '../../core/model/format.js';
+import { capitalize, formatDuration, formatMoment } from '../../core/model/format.js';
+import { localName } from '../../core/model/names.js';
 import { displayName } from '../../core/model/selectors.js';
-import { readMicros } from '../../core/texts/phrases.js';
-import { stepTexts } from './texts/steps.js';
+import { tidySpaces } from '../../core/texts/names.js';
+import { readMicros } from '../../core/texts/times.js';
+import { whyTexts } from './texts/why.js';
 
 /** @import { BareClaim, StepParts, View } from '../../core/model/types.js' */
 /** @import { Session } from '../../core/session/session.js' */
 /** @import { Language } from '../../core/texts/languages.js' */
+/** @import { Values } from '../../core/texts/messages.js' */
 /** @typedef {Omit<BareClaim, 'kind'>} Source the claim or the event that a sentence tells */
 
 /**
@@ -15,9 +18,9 @@ import { stepTexts } from './texts/steps.js';
  * @param {Language} language
  * @returns {View}
  */
-export const withTranslatedNames = (view, { translate }) => ({
+export const withTranslatedNames = (view, { tag }) => ({
   ...view,
-  nodes: view.nodes.map((card) => ({ ...card, name: translate(card.name) })),
+  nodes: view.nodes.map((card) => ({ ...card, name: localName(card.name, tag) })),
 });
 
 // ---------------------------------------------------------------------------------------------------- times
@@ -27,8 +30,11 @@ const MOMENTS = ['at', 'since', 'until', 'due', 'before', 'stored', 'read_at', '
 /** The durations that equal a moment of the same claim if they have begun with the run. */
 const WAITS = ['took', 'after', 'waited', 'gap'];
 
-/** A time or a range. The first two alternatives skip the user's values, as in `x=5s` and `"5s"`. */
-const TIME = /=\S+|"[^"]*"|\b(\d+(?:\.\d+)?[um]?s)(?:\.\.([\d.]+[um]?s))?\b/g;
+/**
+ * A time or a range. The first two alternatives skip the user's values, as in `x=5s` and `"5s"`. In
+ * Chinese, a value ends at a punctuation mark, which no space follows.
+ */
+const TIME = /=[^\s，。：；、（）]+|"[^"]*"|\b(\d+(?:\.\d+)?[um]?s)(?:\.\.([\d.]+[um]?s))?\b/g;
 
 /**
  * The exact time, in microseconds, of one of these values that a sentence has written exactly or rounded.
@@ -76,21 +82,54 @@ const LINK = /^([nc]\d+)(->|--)([nc]\d+)/;
 const REQUESTS = ['put', 'get', 'delete', 'wake'];
 
 /**
- * The key of a step's label, and its arguments. An argument that is an array lists nodes.
+ * The names of a step's arguments in its label, unless it has only a `node`.
+ *
+ * @type {Record<string, string[]>}
+ */
+const ARGUMENTS = {
+  timeout: ['node', 'timer'],
+  drift: ['node', 'drift'],
+  disk: ['node', 'time'],
+  set: ['option', 'value', 'node'],
+  cut: ['link'],
+  heal: ['link'],
+  latency: ['link', 'time'],
+  loss: ['link', 'share'],
+  duplication: ['link', 'share'],
+  reordering: ['link', 'share'],
+  deliver: ['link'],
+  drop: ['link'],
+  duplicate: ['link'],
+  delay: ['link', 'time'],
+  traffic: ['state'],
+  until: ['time'],
+};
+
+/**
+ * The key of a step's label, and its values.
  *
  * @param {StepParts} step
  * @param {string} mainTimer
- * @returns {[string, (string | string[])[]]}
+ * @param {(argument: string) => string} word
+ * @returns {[string, Values]}
  */
-function splitStep({ verb, arguments: words, command, groups }, mainTimer) {
-  if (REQUESTS.includes(verb)) return ['request', [words[0]]];
-  if (verb === 'timeout') return [verb, [words[0], words[1] ?? mainTimer]];
-  if (groups) return [verb, groups];
-  if (!command) return [verb, words];
+function splitStep({ verb, arguments: parts, command, groups }, mainTimer, word) {
+  const list = (/** @type {string[]} */ nodes) => nodes.map(word).join(', ');
+  if (REQUESTS.includes(verb)) return ['request', { client: word(parts[0]) }];
+  if (groups) return [verb, { groups: groups.map(list).join(' | ') }];
+  if (!command) {
+    const names = ARGUMENTS[verb] ?? ['node'];
+    const values = Object.fromEntries(names.map((name, at) => [name, word(parts[at] ?? '')]));
+    const isAll = ['', 'all'].includes(values.link ?? values.node);
+    return [verb, { ...values, timer: values.timer || mainTimer, isAll, isNormal: values.drift === '0%' }];
+  }
 
-  const [node, , ...targets] = words.filter((word) => word !== 'stay');
+  const [node, , ...targets] = parts.filter((part) => part !== 'stay');
   const split = targets.includes('learners') ? targets.indexOf('learners') : targets.length;
-  return [`tell ${command}`, [node, targets.slice(0, split), targets.slice(split + 1)]];
+  const voters = list(targets.slice(0, split));
+  const learners = list(targets.slice(split + 1));
+  const key = `tell${command.split('-').map(capitalize).join('')}`;
+  return [key, { node: word(node), target: voters, voters, learners, hasLearners: learners !== '' }];
 }
 
 /**
@@ -101,20 +140,19 @@ function splitStep({ verb, arguments: words, command, groups }, mainTimer) {
  * @param {Language} language
  * @returns {string | undefined} undefined if the text is no step
  */
-export function labelOfStep(text, { wasm, vocabulary, view }, language) {
+export function labelOfStep(text, { wasm, vocabulary, view }, { tag }) {
   const step = wasm.read_step(text, vocabulary.protocol);
   if (!step) return undefined;
-  const words = stepTexts(language.tag);
-  const nameOf = (/** @type {string} */ id) => language.translate(displayName(view, id));
-  const wordArgument = (/** @type {string | string[]} */ argument) => {
-    if (Array.isArray(argument)) return argument.map(nameOf).join(', ');
-    if (argument === 'all') return '';
+  const { link, steps } = whyTexts(tag);
+  const nameOf = (/** @type {string} */ id) => localName(displayName(view, id), tag);
+  const wordArgument = (/** @type {string} */ argument) => {
     const [, from, arrow, to] = LINK.exec(argument) ?? [];
-    if (arrow) return words.link(nameOf(from), nameOf(to), arrow === '->');
+    if (arrow) return (arrow === '->' ? link.oneWay : link.bothWays)({ from: nameOf(from), to: nameOf(to) });
     return /^[nc]\d+$/.test(argument) ? nameOf(argument) : wordTimes(argument, { values: {} });
   };
-  const [key, parts] = splitStep(step, vocabulary.main_timer ?? '');
-  return words.labels[key]?.(...parts.map(wordArgument));
+  const [key, values] = splitStep(step, vocabulary.main_timer ?? '', wordArgument);
+  const label = /** @type {Record<string, string | Function | undefined>} */ (steps)[key];
+  return typeof label === 'function' ? tidySpaces(label(values)) : label;
 }
 
 /**
@@ -137,5 +175,5 @@ export function wordStepsAndTimes(text, source, session, language) {
       return label ? `${open}${label}${close}` : whole;
     },
   );
-  return wordTimes(withLabels, source);
+  return tidySpaces(wordTimes(withLabels, source));
 }

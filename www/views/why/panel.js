@@ -5,7 +5,7 @@
 
 import { html, nothing, render } from 'lit-html';
 import { epochClass } from '../../core/model/epoch-colors.js';
-import { NUMBERED, SECTIONS, TWO_LINES, light } from './figure-2.js';
+import { ARRAYS, NUMBERED, SECTIONS, STATE, TWO_LINES, light } from './figure-2.js';
 
 /** @typedef {import('./figure-2.js').Texts} Texts */
 /** @typedef {import('./figure-2.js').Lighting} Lighting */
@@ -116,13 +116,22 @@ export class RulesPanel {
   #allRules(lighting) {
     const texts = this.#texts;
     const notes = lighting?.notes ?? [];
+    // An empty first sentence leaves the gap that the language wants after the heading.
+    const noteText = notes.reduce((first, second) => texts.twoSentences({ first, second }), '');
     return html`<div class="rules-map">
         ${Object.entries({ ...SECTIONS, state: [] }).map(([name, rules]) => this.#button(name, rules, lighting))}
       </div>
-      <div class="rules-open scroll" tabindex="0" role="group" aria-label=${texts.sections[this.#open]}>
+      <div class="rules-open scroll" tabindex="0" role="group" aria-label=${this.#titleOf(this.#open)}>
         ${this.#open === 'state' ? this.#state(lighting) : this.#rules(lighting)}
-        ${notes.length > 0 ? html`<p class="rules-notes"><b>${texts.beyond}:</b> ${notes.join(' ')}</p>` : nothing}
+        ${notes.length > 0 ? html`<p class="rules-notes"><b>${texts.beyond}</b>${noteText}</p>` : nothing}
       </div>`;
+  }
+
+  /** @param {string} section */
+  #titleOf(section) {
+    /** @type {Record<string, string>} */
+    const titles = this.#texts.sections;
+    return titles[section];
   }
 
   /**
@@ -140,7 +149,7 @@ export class RulesPanel {
     const dot = (/** @type {string} */ rule, /** @type {number} */ at) =>
       html`<i class=${classOf(rule, lighting)}>${NUMBERED.includes(name) ? at + 1 : ''}</i>`;
     return html`<button type="button" aria-pressed=${name === this.#open} @click=${open}>
-      ${this.#texts.sections[name]}<span aria-hidden="true">${rules.map(dot)}</span>
+      ${this.#titleOf(name)}<span aria-hidden="true">${rules.map(dot)}</span>
     </button>`;
   }
 
@@ -152,14 +161,16 @@ export class RulesPanel {
   #rules(lighting) {
     const texts = this.#texts;
     const rules = SECTIONS[/** @type {keyof typeof SECTIONS} */ (this.#open)];
+    /** @type {Record<string, string>} */
+    const wordings = texts.rules;
     const item = (/** @type {string} */ rule, /** @type {number} */ at) => {
       const outcome = lighting?.outcomes.get(rule);
       const state = outcome && (outcome.hasFired ? texts.fired : texts.checked);
       return html`<li class="rule ${classOf(rule, lighting)}" aria-current=${rule === lighting?.lit ? 'step' : nothing}>
         <i>${NUMBERED.includes(this.#open) ? at + 1 : ''}</i>
-        <span class="rule-text">${texts.rules[rule]}</span>
+        <span class="rule-text">${wordings[rule]}</span>
         <span class="rule-values ${TWO_LINES.includes(rule) ? 'two-lines' : ''}">
-          ${state ? html`<span class="rule-state">${state}:</span>` : nothing}
+          ${state ? html`<span class="rule-state">${state}</span>` : nothing}
           ${outcome?.lines.map((line) => html`<span>${values(line)}</span>`)}
         </span>
       </li>`;
@@ -175,11 +186,16 @@ export class RulesPanel {
    * @param {Lighting} [lighting]
    */
   #state(lighting) {
-    return this.#texts.state.map(
-      ([place, variables], at) =>
-        html`<div class=${at === 0 ? classOf('state', lighting) : ''}>
-          <p class="rules-place">${place}</p>
-          <dl>${variables.map(([name, meaning]) => [html`<dt>${name}</dt>`, html`<dd>${meaning}</dd>`])}</dl>
+    const texts = this.#texts;
+    const define = (/** @type {keyof Texts['variables']} */ name) => [
+      html`<dt>${ARRAYS.includes(name) ? `${name}[]` : name}</dt>`,
+      html`<dd>${texts.variables[name]}</dd>`,
+    ];
+    return STATE.map(
+      ({ place, variables }) =>
+        html`<div class=${place === 'disk' ? classOf('state', lighting) : ''}>
+          <p class="rules-place">${texts.places[place]}</p>
+          <dl>${variables.map(define)}</dl>
         </div>`,
     );
   }

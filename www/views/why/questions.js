@@ -6,7 +6,7 @@ import { askAboutCaption, findPressing, findTopics } from './topic.js';
 
 /** @import { Thing } from '../../core/model/labels.js' */
 /** @import { Answer, EventLine, View } from '../../core/model/types.js' */
-/** @typedef {typeof import('./texts/en/why.js').texts} Words */
+/** @typedef {ReturnType<typeof import('./texts/why.js').whyTexts>} Words */
 
 /**
  * @param {string} question
@@ -37,7 +37,7 @@ export function questionsAbout(thing) {
  * @param {View} view
  * @param {EventLine[]} events that led to it; without them, the state alone decides
  * @param {Thing} [selection]
- * @param {import('../../core/texts/phrases.js').Source} [caption] the one on screen
+ * @param {import('../../core/texts/by-kind.js').Source} [caption] the one on screen
  */
 export function questionsAt(view, events, selection, caption) {
   const { violation, committed, clients } = view;
@@ -101,10 +101,12 @@ function labelOfEntry({ index, node }, view, words) {
   // Logs can differ at an index, and then it takes a node to say which entry is meant.
   const isOneEntry = copies.every(({ digest }) => digest === copies[0].digest);
   const slot = committedCopy ?? (isOneEntry ? copies[0] : undefined);
-  const name = words.entryName(index, node && displayName(view, node), commandLabel(slot?.content));
-  if (committedCopy) return words.committed(name);
+  const place = node ? words.entryOf({ index, node: displayName(view, node) }) : words.entry({ index });
+  const command = commandLabel(slot?.content);
+  const entry = command ? words.withCommand({ command, entry: place }) : place;
+  if (committedCopy) return words.committed({ entry });
   const isReplaced = slot !== undefined && index <= view.committed;
-  return isReplaced ? words.survived(name) : words.safe(name);
+  return isReplaced ? words.survived({ entry }) : words.safe({ entry });
 }
 
 /**
@@ -119,7 +121,7 @@ export function labelOf(question, view, words) {
   switch (kind) {
     case 'leader': {
       const leader = findLeader(view);
-      return leader ? words.leader(leader.name) : words.noLeader;
+      return leader ? words.leader({ node: leader.name }) : words.noLeader;
     }
     case 'changes':
       return words.changes;
@@ -128,12 +130,12 @@ export function labelOf(question, view, words) {
     case 'violation':
       return words.broken;
     case 'node':
-      return words.node(displayName(view, id));
+      return words.node({ node: displayName(view, id) });
     case 'refusal':
-      return words.refusal(displayName(view, id));
+      return words.refusal({ node: displayName(view, id) });
     case 'client': {
       const isWaiting = view.clients.some((client) => client.id === id && client.running);
-      return (isWaiting ? words.waits : words.answered)(id.slice(1));
+      return (isWaiting ? words.waits : words.answered)({ client: id.slice(1) });
     }
     default:
       return words.message;
@@ -156,22 +158,22 @@ export function labelOfSubject({ subject, claims: [headline] }, view, words) {
     case 'two-leaders':
       return words.twoLeaders;
     case 'cannot-commit':
-      return words.cannotCommit(node);
+      return words.cannotCommit({ node });
     case 'campaigning':
-      return words.campaigning(node);
+      return words.campaigning({ node });
     case 'pre-vote':
-      return words.preVote(node);
+      return words.preVote({ node });
     case 'behind':
-      return words.behind(node);
+      return words.behind({ node });
     case 'caught-up':
-      return words.caughtUp(node);
+      return words.caughtUp({ node });
     case 'late-copy':
-      return words.lateCopy(node);
+      return words.lateCopy({ node });
     case 'retry-skipped':
       return words.retrySkipped;
     case 'overwritten':
       // A node that still has the entry is asked whether it has survived.
-      return headline.kind === 'discarded' ? words.discarded(node, Number(headline.values.slot)) : undefined;
+      return headline.kind === 'discarded' ? words.discarded({ node, index: headline.values.slot }) : undefined;
     default:
       return undefined;
   }

@@ -6,7 +6,7 @@
 import { findLeader, lacksMajority } from '../../core/model/selectors.js';
 
 /** @import { EventLine, View } from '../../core/model/types.js' */
-/** @import { Source, Values } from '../../core/texts/phrases.js' */
+/** @import { Source, Values } from '../../core/texts/by-kind.js' */
 /**
  * A client's command in a leader's log. If the client has sent it again, `first` is the entry of its first attempt.
  *

@@ -1,6 +1,7 @@
 // The entry that "Show me" is about: where its future ends, and what the stage points at and says meanwhile.
 
 import { displayName } from '../../core/model/selectors.js';
+import { tidySpaces } from '../../core/texts/names.js';
 import { withTranslatedNames } from './page-words.js';
 import { whyTexts } from './texts/why.js';
 
@@ -75,14 +76,19 @@ export class WatchedEntry {
     const leader = displayName(named, this.#leader);
     const termIn = (/** @type {View} */ view) =>
       protocol === 'raft' ? slotOf(view, this.#holder, index)?.epoch.text : undefined;
-    const entry = words.withTerm(words.entryName(index, holder), termIn(this.#start));
+    const place = words.entryOf({ index, node: holder });
+    const ownTerm = termIn(this.#start);
+    const entry = ownTerm ? words.withTerm({ entry: place, term: ownTerm }) : place;
 
-    const first = words.watch(entry);
-    if (this.#isToBeCommitted) return { first, last: words.nowCommitted(entry) };
     const hasReplacement = slotOf(this.#end, this.#holder, index) !== undefined;
-    if (hasReplacement) return { first, last: words.nowReplaced(entry, leader, termIn(this.#end)) };
+    const term = termIn(this.#end);
+    let last;
+    if (this.#isToBeCommitted) last = words.nowCommitted({ entry });
+    else if (hasReplacement) last = (term ? words.nowReplacedFromTerm : words.nowReplaced)({ entry, leader, term });
     // The coordinator of two-phase commit discards its own entry.
-    return { first, last: words.nowDiscarded(entry, this.#leader === this.#holder ? undefined : leader) };
+    else if (this.#leader === this.#holder) last = words.nowDiscarded({ entry });
+    else last = words.nowDiscardedFor({ entry, leader });
+    return { first: tidySpaces(words.watch({ entry })), last: tidySpaces(last) };
   }
 
   /**

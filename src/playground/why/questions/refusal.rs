@@ -26,7 +26,8 @@ pub(super) fn diagnose(run: &Run<'_>, node: NodeId) -> Diagnosis {
     let step = run.step(index);
     for refusal in step.refusals.iter().filter(|refusal| refusal.node == node) {
         let (kind, values, text) = refusal.description.write(&|id| run.name(id.into()));
-        let rule = refusal.rule.map(|rule| Rule { text: rule, section: text.section, weight: text.weight });
+        let rule =
+            refusal.rule.map(|(name, rule)| Rule { name, text: rule, section: text.section, weight: text.weight });
         let data = EventData::decode(kind, &values);
         let quote = Quote { at: step.at, steps: step.number, who: Some(node.into()), data, kind, values, text };
         facts.add(Finding::Quoted(Box::new(quote)));

@@ -24,7 +24,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
     match *finding {
         Stated(_, ref statement) => statement.sentence.clone(),
         Quoted(ref quote) => quoted(run, quote),
-        RuleOfEvent(rule) => claim!("rule"(), "{}", rule.text),
+        RuleOfEvent(rule) => claim!("rule"(name = rule.name), "{}", rule.text),
         Tested(_) => unreachable!("an experiment has worded its own claim"),
         Unexamined { before } => claim!(
             "unexamined"(before),

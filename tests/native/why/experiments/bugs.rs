@@ -99,13 +99,9 @@ fn an_answer_says_which_node_forgot_its_vote_when_several_restarted_at_once() {
 #[test]
 fn each_kind_of_breach_has_its_words() {
     let english = include_str!("../../../../src/playground/why/experiments/bug_text.rs");
-    let german = include_str!("../../../../www/views/why/texts/de/bugs.js");
     for (file, source) in read_files("src/raft", ".rs").into_iter().chain(read_files("src/protocols", ".rs")) {
         for act in source.split("\"bug-").skip(1).filter_map(|rest| rest.split_once('"')).map(|(act, _)| act) {
-            assert!(english.contains(&format!("\"{act}\"")) && german.contains(&format!("'{act}':")), "{file}: {act}");
+            assert!(english.contains(&format!("\"{act}\"")), "{file}: {act}");
         }
-    }
-    for bug in protocols().into_iter().flat_map(|protocol| bugs(protocol).expect("a protocol")) {
-        assert!(german.contains(&format!(" {}:", bug.name)), "{} has no German sentence", bug.name);
     }
 }

@@ -133,7 +133,7 @@ export class CaptionPanel {
     return html`${violation ? violationTemplate(violation, this.#violation, tag) : nothing}
       <p class="caption ${event?.weight ?? ''}" ?hidden=${violation !== undefined}>
         <span>${event ? wordEvent(session, event, language) : vocabularyOf(this.#app).sentence}</span>
-        ${citation(event?.section ?? '')} ${isStuck ? recoverButton : nothing}
+        ${citation(event?.section ?? '', tag)} ${isStuck ? recoverButton : nothing}
       </p>
       <p class="feedback" role="status">${withCode(error)}</p>
       <p class="visually-hidden" aria-live="polite">${joinSentences(announced, tag)}</p>`;
@@ -152,6 +152,6 @@ function violationTemplate({ invariant, sentence, section }, told, tag) {
   const statement = withCode(guaranteeStatement(invariant, tag) ?? reword(sentence));
   return html`<p class="caption violation" role="alert">
     <span><strong>${told}</strong> ${withMarkup(labTexts(tag).caption.guarantee, { statement }, { name })}</span>
-    ${citation(section)}
+    ${citation(section, tag)}
   </p>`;
 }

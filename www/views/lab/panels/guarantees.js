@@ -73,7 +73,7 @@ export class GuaranteesPanel {
             : nothing
         }
       </p>
-      ${check ? html`<p class="note">${withCode(statement ?? '')} ${citation(check.section)}</p>` : nothing}
+      ${check ? html`<p class="note">${withCode(statement ?? '')} ${citation(check.section, this.#tag)}</p>` : nothing}
       ${gaps.map(({ text }) => html`<p>${withCode(reword(checkNote(text, this.#tag)))}</p>`)}
       ${check?.violation ? this.#violation(check.violation) : nothing}
     </li>`;

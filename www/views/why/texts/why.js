@@ -1,7 +1,139 @@
-// The words of the panel "Why?", by the tag of a language. They are apart from the rules, which a phone in a room
-// loads, too.
+// The words of the panel "Why?". They are apart from the rules, which a phone in a room loads, too.
 
-import { translated } from '../../../core/texts/languages.js';
-import { texts } from './en/why.js';
+import { defineMessages } from '#messages';
 
-export const whyTexts = translated(texts, (tag) => import(`./${tag}/why.js`));
+export const whyTexts = defineMessages('why', {
+  title: 'Why?',
+  close: 'Close “Why?”',
+  causes: 'Causes',
+  rules: 'Rules',
+  question: 'Question',
+  leader: 'Why does {node} lead?',
+  noLeader: 'Why is there no leader?',
+  changes: 'Why does the leader change?',
+  elections: 'Who can become leader?',
+  broken: 'Why is the guarantee broken?',
+  entry: 'entry {index}',
+  entryOf: '{node}’s entry {index}',
+  /** `entry` is one of the two messages above, and `command` is like x=1. */
+  withCommand: '{command} ({entry})',
+  /** In these questions, `entry` is like "entry 3" or "x=1 (n2’s entry 3)". */
+  committed: 'Why is {entry} committed?',
+  safe: 'Is {entry} safe?',
+  survived: 'Did {entry} survive?',
+  index: 'Entry',
+  /** The label of a list of servers, after the field for the entry’s index. */
+  holder: 'of server',
+  anyHolder: 'any',
+  node: 'Why is {node} in this state?',
+  refusal: 'What did {node} refuse, and why?',
+  /** `client` is a number. */
+  waits: 'Why is client {client} waiting?',
+  answered: 'Why did client {client} get this answer?',
+  message: 'Why was this message sent?',
+  splitVote: 'Why are the votes split?',
+  twoLeaders: 'Why are there two leaders?',
+  cannotCommit: 'Why can’t {node} commit?',
+  campaigning: 'Why is {node} trying to lead?',
+  preVote: 'Why did {node} keep its term?',
+  behind: 'Why is {node} behind?',
+  caughtUp: 'How did {node} catch up?',
+  lateCopy: 'Why did {node} keep its entries?',
+  discarded: 'Why did {node} discard entry {index}?',
+  retrySkipped: 'Why was the retry skipped?',
+  waiting: 'The answer follows at the end of this scene, or when you pause.',
+  coming: 'The answer is coming…',
+  /** Shares one line with `goBack`, even on a phone. A second line would shift the answer. */
+  outdated: 'Outdated. New answer coming…',
+  /** Shares one line with `goBack`, too. */
+  outdatedUntilPause: 'Outdated until the next pause.',
+  goBack: 'Return',
+  withheld: 'Answer the question first.',
+  at: 'At {time}, event {steps}:',
+  trueAt: 'True at {time}, event {steps}.',
+  goThere: 'Go there',
+  details: 'Details',
+  events: 'What led to this',
+  event: 'event {steps}',
+  show: 'Go to this moment',
+  showMe: 'Show me',
+  showMeHint: 'Play this in the Lab, without changing your run',
+  stop: 'Stop',
+  branch: 'New branch “{name}”.',
+  branchAtStep: 'New branch “{name}”, step {step} of {steps}.',
+  leaveBranch: 'Back to my branch',
+  withTerm: '{entry} from term {term}',
+  watch: 'Watch {entry}.',
+  nowCommitted: 'Now {entry} is committed.',
+  nowReplaced: 'Now {entry} is replaced by {leader}’s.',
+  nowReplacedFromTerm: 'Now {entry} is replaced by {leader}’s, from term {term}.',
+  nowDiscarded: 'Now {entry} is discarded.',
+  nowDiscardedFor: 'Now {entry} is discarded, because {leader} does not have it.',
+  /** The names of the branches that "Show me" creates. */
+  branches: {
+    after: 'After {steps}',
+    without: 'Replay without: {faults}',
+    withOption: 'With {option} = {value}',
+    rejoined: '{node} removed and added',
+    added: '{node} added',
+    newRead: 'With a new read',
+    unchanged: 'Running on unchanged',
+    commits: '{node} commits {isSlot, select, true {slot} other {entry}} {index}',
+    overwrites: '{node} overwrites {isSlot, select, true {slot} other {entry}} {index}',
+  },
+  /** The value `link` of a step. */
+  link: {
+    oneWay: 'from {from} to {to}',
+    bothWays: 'between {from} and {to}',
+  },
+  /** The steps that an answer can quote, in the words of their buttons. `isAll` means all links or all servers. */
+  steps: {
+    crash: 'Crash {node}',
+    tear: 'Crash {node} during a write',
+    restart: 'Restart {node}',
+    start: 'Start a new server, {node}',
+    pause: 'Pause {node}',
+    resume: '{isAll, select, true {Resume all servers} other {Resume {node}}}',
+    /** `timer` is election, heartbeat, phase1 or the name of another timer. */
+    timeout: 'Fire {timer} timer on {node}',
+    align: 'Align the timers',
+    spread: 'Spread the timers',
+    drift: '{isNormal, select, true {Reset clock speed of {node}} other {Change clock speed of {node} by {drift}}}',
+    disk: '{isAll, select, true {Set disk speed of all servers to {time}} other {Set disk speed of {node} to {time}}}',
+    flush: 'Finish a write on {node}',
+    backup: 'Back up the disk of {node}',
+    restore: 'Restore the backup of {node}',
+    wipe: 'Wipe the disk of {node}',
+    set: '{isAll, select, true {Set {option} to {value}} other {Set {option} to {value} on {node}}}',
+    isolate: 'Isolate {node}',
+    partition: 'Split the network into {groups}',
+    cut: '{isAll, select, true {Cut all links} other {Cut link {link}}}',
+    heal: '{isAll, select, true {Heal the network} other {Heal link {link}}}',
+    latency: '{isAll, select, true {Set latency of all links to {time}} other {Set latency {link} to {time}}}',
+    loss: '{isAll, select, true {Lose {share} of messages on all links} other {Lose {share} of messages {link}}}',
+    duplication:
+      '{isAll, select, true {Duplicate {share} of messages on all links} other {Duplicate {share} of messages {link}}}',
+    reordering:
+      '{isAll, select, true {Reorder {share} of messages on all links} other {Reorder {share} of messages {link}}}',
+    deliver: 'Deliver message {link}',
+    drop: 'Drop message {link}',
+    duplicate: 'Duplicate message {link}',
+    delay: 'Delay message {link} by {time}',
+    request: 'Send a request from {client}',
+    /** `state` is on or off. */
+    traffic: 'Random traffic {state}',
+    until: 'Run until {time}',
+    tellCampaign: 'Start an election on {node}',
+    tellTransfer: 'Transfer leadership to {target}',
+    tellForget: 'Forget the leader on {node}',
+    tellCompact: 'Take a snapshot on {node}',
+    tellAdd: 'Make {target} a voter',
+    tellLearn: 'Make {target} a learner',
+    tellRemove: 'Remove {target}',
+    tellMembers:
+      '{hasLearners, select, true {Change the members to {voters} (learners: {learners})} other {Change the members to {voters}}}',
+    tellLeave: 'End the change',
+    tellCancel: 'Cancel the membership change',
+    tellForceNewCluster: 'Force a new cluster on {node}',
+  },
+});

@@ -1,10 +1,12 @@
 // The words with which teams play the nodes in a room, in German.
 
-import { texts as rules } from '../../../../views/why/texts/de.js';
+import { rulesTexts } from '../../../../views/why/texts.js';
 
 /** @type {typeof import('../en/team.js').texts} */
 export const texts = {
-  rules,
+  get rules() {
+    return rulesTexts('de');
+  },
   youAre: (node) => `Du bist ${node}.`,
   standsIn: (own, node) => `${own} ist nicht gefragt, darum bist du jetzt ${node}.`,
   arrives: {

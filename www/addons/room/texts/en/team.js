@@ -1,10 +1,12 @@
 // The words with which teams play the nodes in a room, in English.
 
-import { texts as rules } from '../../../../views/why/texts/en.js';
+import { rulesTexts } from '../../../../views/why/texts.js';
 
 /** Each list of two has the no first. */
 export const texts = {
-  rules,
+  get rules() {
+    return rulesTexts('en');
+  },
   youAre: (/** @type {string} */ node) => `You are ${node}.`,
   standsIn: (/** @type {string} */ own, /** @type {string} */ node) =>
     `${own} is not asked, so you are ${node} for now.`,

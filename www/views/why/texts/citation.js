@@ -1,0 +1,10 @@
+// The link to a paper. The Lab and "Break it" show it without the rest of "Why?".
+
+import { defineMessages } from '#messages';
+
+export const citationTexts = defineMessages('citation', {
+  opensPaper: 'Opens the paper in a new tab',
+  /** The titles in references such as "Raft Figure 2" and "dissertation §4.2". */
+  figure: 'Figure {number}',
+  dissertation: 'dissertation',
+});
