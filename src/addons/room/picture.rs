@@ -164,6 +164,11 @@ impl Tables {
         view.messages.drain(..view.messages.len().saturating_sub(MAX_MESSAGES));
         let ClusterActivity { carried_slots, repairs, reads } = cluster.activity(&view.messages);
         place_all(&mut self.carried_slots, carried_slots);
+        let mut violation = json!(view.violation);
+        if let Some(found) = view.violation.as_ref().and_then(|card| cluster.violation_kind(card.invariant)) {
+            violation["kind"] = json!(found.kind);
+            violation["values"] = json!(found.values);
+        }
         self.views.push(json!({
             "now": view.now,
             "steps": view.steps,
@@ -173,7 +178,7 @@ impl Tables {
             "commit_words": (commit_words != CommitWords::USUAL).then_some(commit_words),
             "epoch_colors": unless_empty(epoch_colors),
             "last_slot": view.last_slot,
-            "violation": view.violation,
+            "violation": violation,
             "rules": cluster.rules(),
             "refused": cluster.refused_slots(),
             "retries": unless_empty(cluster.retries()),
