@@ -148,7 +148,7 @@ export class RuleList {
     const sentence = bugSentence(rule.name, this.#tag) ?? asClause(rule.sentence);
     return html`<p>${this.#texts.now({ sentence })}</p>
       <p>
-        ${citation(rule.section)} ·
+        ${citation(rule.section, this.#tag)} ·
         <button type="button" class="link" aria-expanded=${this.#showsCode} @click=${toggle}>
           ${this.#showsCode ? this.#texts.hideCode : this.#texts.showCode}
         </button>
