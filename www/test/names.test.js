@@ -5,8 +5,6 @@ import { test } from 'node:test';
 import { menuHeading } from '../core/model/menu-heading.js';
 import { Session } from '../core/session/session.js';
 import { reword, rewordValue } from '../core/model/names.js';
-import { phrases } from '../core/texts/de/phrases.js';
-import { translatePhrase } from '../core/texts/phrases.js';
 import { wasm } from './packages.js';
 
 /** @param {Session} session */
@@ -81,7 +79,7 @@ test('no event of any protocol keeps a name of scripts', () => {
   }
 });
 
-test('the menu of a server begins with a sentence, which has a translation in every protocol', () => {
+test('the menu of a server begins with a sentence, in every protocol', () => {
   const headings = (/** @type {Session} */ { view, vocabulary }) =>
     view.nodes.map(({ id }) => menuHeading({ kind: 'node', id }, view, vocabulary));
   const titles = new Set();
@@ -99,8 +97,4 @@ test('the menu of a server begins with a sentence, which has a translation in ev
   for (const title of ['n5 is the leader in term 1', 'leader 1 leads in ballot 1.1', 'n1 has crashed']) {
     assert.ok(titles.has(title), title);
   }
-  assert.deepEqual(
-    [...titles].filter((title) => !translatePhrase(title, phrases)),
-    [],
-  );
 });

@@ -49,9 +49,9 @@
 // 2. Produce it where the question is diagnosed: follow the calls from its module in `questions/` into `subjects/` and
 //    `mechanisms/`. `account.add` adds it to the main part of the answer, as long as that stays within 120 words, and
 //    `facts.add` to the details. If it makes another sentence redundant, say so in `covers` in `overlap.rs`.
-// 3. Give it a kind, values and an English sentence in `wording/sentences.rs`, a section of the paper in
-//    `wording/references.rs` if it needs one, and a German sentence in `www/core/texts/de/`: `accounts.js` for a
-//    finding of an account, and `claims.js` for a fact.
+// 3. Give it a kind, values and an English sentence in `wording/sentences.rs`, and a section of the paper in
+//    `wording/references.rs` if it needs one. If a translation must know more than the values, derive that in
+//    `www/core/texts/claim-facts.js`.
 // 4. Add a judge in `tests/native/why/oracle/`: a match arm for the kind, in one of the functions that `Judge::verdict`
 //    calls. It must compare each value with the run, which `forgeries.rs` tests. `words.rs` has the rules for its
 //    wording. If random runs don't reach the sentence, add a situation to `directed.rs`.

@@ -11,8 +11,8 @@ import { number, plural, select } from '@messageformat/runtime';
  * @typedef {(...runtime: Function[]) => Table} CompiledMessages
  */
 
-/** Our Chinese has a space next to Latin letters and digits, which `Intl` leaves out. */
-const UNSPACED_HAN = /(?<=\w)(?=\p{sc=Han})|(?<=\p{sc=Han})(?=\w)/gu;
+/** Our Chinese has spaces between a word such as 和 and an ID, which `Intl` leaves out. */
+const HAN_WORD = /\p{sc=Han}+/u;
 
 /** @type {Map<string, Intl.ListFormat>} */
 const listFormats = new Map();
@@ -29,8 +29,7 @@ export function formatList(items, tag) {
   listFormats.set(tag, format);
 
   const parts = format.formatToParts(items.map(String));
-  const spaced = (/** @type {string} */ word) => `x${word}x`.replace(UNSPACED_HAN, ' ').slice(1, -1);
-  return parts.map(({ type, value }) => (type === 'literal' ? spaced(value) : value)).join('');
+  return parts.map(({ type, value }) => (type === 'literal' ? value.replace(HAN_WORD, ' $& ') : value)).join('');
 }
 
 /**

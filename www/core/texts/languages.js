@@ -67,7 +67,7 @@ export function loadFormerSentences(document) {
 export async function loadLanguage(wanted) {
   const tag = chooseLanguage([wanted]);
   if (tag === 'en') return ENGLISH;
-  const [{ loadTranslator }] = await Promise.all([import('./live-language.js'), useTranslation(tag)]);
+  const [{ loadTranslator }] = await Promise.all([import('./translator.js'), useTranslation(tag)]);
   const { translate, formerSentences } = await loadTranslator(tag);
   if (formerSentences) formerSentencesInUse.add(formerSentences);
   return languageOf(tag, translate);

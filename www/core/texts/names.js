@@ -4,8 +4,7 @@ import { localName, reword } from '../model/names.js';
 import { plainText } from './plain-text.js';
 
 /** Between Chinese characters, between one and a quotation, and next to full-width punctuation. */
-const NEEDLESS_SPACE =
-  /(?<=[\p{sc=Han}”]) (?=\p{sc=Han})|(?<=\p{sc=Han}) (?=“)|(?<=[，。：；、（）]) | (?=[，。：；、（）])/gu;
+const NEEDLESS_SPACE = /([\p{sc=Han}”]) (?=\p{sc=Han})|(\p{sc=Han}) (?=“)|([，。：；、（）]) | (?=[，。：；、（）])/gu;
 
 /**
  * A Chinese message has spaces around a placeholder, for an ID such as `n1`. This removes them where the value has
@@ -13,7 +12,7 @@ const NEEDLESS_SPACE =
  *
  * @param {string} text
  */
-export const tidySpaces = (text) => text.replace(NEEDLESS_SPACE, '');
+export const tidySpaces = (text) => text.replace(NEEDLESS_SPACE, '$1$2$3');
 
 /**
  * A sentence of the simulation with the names of the page. What stands in backticks can be the user's words, and keeps

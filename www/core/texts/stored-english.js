@@ -82,7 +82,7 @@ export function storedEnglishTranslator(tag, archive) {
     const whole = stories[text] ?? archive?.formerSentences.get(text) ?? match(text);
     if (whole !== undefined) return whole;
 
-    const sentences = text.split(/(?<=[.?!]) /);
+    const sentences = text.replace(/([.?!]) /g, '$1\0').split('\0');
     const translations = sentences.map(match);
     if (translations.every((translation) => translation === undefined)) return text;
 

@@ -116,7 +116,7 @@ function symbols({ epoch, committed, next, matched, ...vocabulary }, tag) {
  *
  * @param {string} sentence
  */
-const withDiscs = (sentence) => sentence.replace(/(?<=[(（])[+−](?=[)）])/g, (sign) => (sign === '+' ? '✓' : '✗'));
+const withDiscs = (sentence) => sentence.replace(/([(（])\+(?=[)）])/g, '$1✓').replace(/([(（])−(?=[)）])/g, '$1✗');
 
 const PEN = { epochWord: '' };
 const VOTES = { voters: ['a', 'b', 'c'], granted: ['a'], refused: ['c'], needed: 2 };

@@ -1,8 +1,6 @@
 // Translates what a live cluster says. Only the readers of a translation load this.
 
 import { withTexts } from './catalogs.js';
-import { phrases } from './de/phrases.js';
-import { translatePhrases } from './phrases.js';
 import { loadArchive, storedEnglishTranslator } from './stored-english.js';
 import { translateClaims } from './translate-claims.js';
 import { translateEvent } from './translate-event.js';
@@ -10,10 +8,7 @@ import { translateEvent } from './translate-event.js';
 /** @param {string} tag of a translation that is in use */
 export async function loadTranslator(tag) {
   const [archive] = await Promise.all([loadArchive(tag), withTexts(undefined)]);
-  const stored = storedEnglishTranslator(tag, archive);
-  // OLD: the phrases go once all labels have keys.
-  const translateStored = (/** @type {string} */ text) =>
-    stored(text) === text && tag === 'de' ? translatePhrases(text, phrases) : stored(text);
+  const translateStored = storedEnglishTranslator(tag, archive);
 
   /** @type {import('./languages.js').Language['translate']} */
   const translate = (text, source) => {
