@@ -39,6 +39,8 @@ const SILENCE = { idle: 15_000, waiting: 2000 };
 const RESPONSE_TIMEOUT = 10_000;
 const KEY = 'key';
 
+const pageWords = () => roomTexts(document.documentElement.lang);
+
 /** A command has no reply, because the connection is lost. */
 export class Disconnected extends Error {}
 
@@ -138,7 +140,9 @@ export class Connection {
 
   /** Why there is no connection, and what to do about it. */
   get problem() {
-    const { bye, lost, obstacles, saveNow } = roomTexts();
+    const { lost, obstacles, saveNow } = pageWords();
+    /** For other reasons, the room server's sentence shows. @type {Record<string, string | undefined>} */
+    const bye = pageWords().bye;
     if (this.isOnline || (this.#failures === 0 && !this.hello)) return undefined;
     if (this.#token && this.runs) return saveNow;
     if (this.bye) return bye[this.bye.reason] ?? this.bye.text;
@@ -152,7 +156,7 @@ export class Connection {
    * @returns {Promise<any>} its result. It fails with the room server's sentence, or with `Disconnected`.
    */
   send(command) {
-    if (!this.isOnline) return Promise.reject(new Disconnected(roomTexts().notSent));
+    if (!this.isOnline) return Promise.reject(new Disconnected(pageWords().notSent));
     const id = this.#transmit(command);
     if (this.#waiting.size === 0 && !this.#isPinged) this.#pingAfter(SILENCE.waiting);
     return new Promise((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
@@ -331,7 +335,7 @@ export class Connection {
     if (this.#socket) Object.assign(this.#socket, { onmessage: null, onclose: null }).close();
     this.#socket = undefined;
     this.isOnline = false;
-    for (const { reject } of this.#waiting.values()) reject(new Disconnected(roomTexts().noReply));
+    for (const { reject } of this.#waiting.values()) reject(new Disconnected(pageWords().noReply));
     this.#waiting.clear();
   }
 

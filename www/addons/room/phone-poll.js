@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit-html';
 import { withInlineCode } from '../../teaching/lecture/inline-code.js';
 import { errorMessage } from '../../core/model/errors.js';
+import { joinSentences } from '../../core/model/punctuation.js';
 import { Quiz, SIGNS, choiceLabel, takesOneChoice } from '../../views/story/quiz.js';
 import { phoneTexts } from './texts/phone.js';
 import { Disconnected } from './connection.js';
@@ -154,13 +155,13 @@ export class PhonePoll {
    */
   #statusWhileOpen(language) {
     const texts = phoneTexts(language.tag).poll;
-    if (this.#refusal) return { text: texts.refused(this.#refusal), tone: 'failed' };
+    if (this.#refusal) return { text: texts.refused({ reason: this.#refusal }), tone: 'failed' };
     if (this.#pending)
       return this.#connection.isOnline ? { text: texts.sending } : { text: texts.waiting, tone: 'failed' };
     if (this.#connection.you?.answer) return { text: texts.arrived, tone: 'ok' };
     const instruction = this.#takesOne ? texts.chooseOne : texts.chooseAll;
     const isSecondVote = this.#poll?.vote === 2;
-    return { text: isSecondVote ? `${texts.discuss} ${instruction}` : instruction };
+    return { text: isSecondVote ? joinSentences([texts.discuss, instruction], language.tag) : instruction };
   }
 
   /**

@@ -3,6 +3,7 @@
 import { html } from 'lit-html';
 import { errorMessage } from '../../core/model/errors.js';
 import { problemOf } from '../../core/model/key-value-rules.js';
+import { labelText } from '../../core/model/protocol-words.js';
 import { textAt } from '../../views/stage/text.js';
 import { phoneTexts } from './texts/phone.js';
 import { onSubmit } from './on-submit.js';
@@ -47,7 +48,7 @@ export class PhoneWrite {
     const words = { key: input('key').value.trim(), value: input('value').value.trim() };
     const field = /** @type {const} */ (['key', 'value']).find((name) => problemOf(words[name]));
     const problem = field && problemOf(words[field]);
-    this.#error = field && problem && { field, text: (texts) => texts.problems[problem](texts.the[field]) };
+    this.#error = field && problem && { field, text: (texts) => texts.problems[problem]({ field }) };
     this.#isSending = !field;
     this.#onChange();
     if (field) return input(field).focus();
@@ -80,16 +81,17 @@ export class PhoneWrite {
     if (this.#error) return { text: this.#error.text(texts), tone: 'failed' };
     if (this.#isSending) return { text: texts.sending };
     if (!write) return { text: this.#connection.room?.freeText ? texts.invitation : texts.choose };
-    const what = `${write.key}=${write.value}`;
+    const command = `${write.key}=${write.value}`;
     const clientNumber = write.client?.slice(1);
     const isAnswerStillPlaying = clientNumber && isMoving && this.#connection.scene?.id === this.#scene;
     if (write.answer === undefined || isAnswerStillPlaying) {
-      return { text: clientNumber ? texts.sent(what, clientNumber) : texts.queued(what, write.place ?? 1) };
+      if (clientNumber) return { text: texts.sent({ command, number: clientNumber }) };
+      return { text: texts.queued({ command, place: write.place ?? 1 }) };
     }
-    if (write.isOk) return { text: texts.done(what), tone: 'ok' };
-    if (!clientNumber) return { text: texts.notSent(what), tone: 'failed' };
-    const text = write.answer === 'no answer' ? texts.noAnswer(what) : texts.failed(what, write.answer);
-    return { text, tone: 'failed' };
+    if (write.isOk) return { text: texts.done({ command }), tone: 'ok' };
+    if (!clientNumber) return { text: texts.notSent({ command }), tone: 'failed' };
+    if (write.answer === 'no answer') return { text: texts.noAnswer({ command }), tone: 'failed' };
+    return { text: texts.failed({ command, answer: labelText(write.answer, language.tag) }), tone: 'failed' };
   }
 
   /**

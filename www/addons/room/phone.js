@@ -9,10 +9,12 @@
 // answer that is on its way.
 
 import { html, nothing, render } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
 import { LANGUAGES } from '#languages';
 import { slideTemplate } from '../../teaching/lecture/slide.js';
 import { chooseLanguage } from '../../core/texts/choose-language.js';
 import { withTexts } from '../../core/texts/catalogs.js';
+import { languageName } from '../../core/texts/language-name.js';
 import { ENGLISH, loadFormerSentences } from '../../core/texts/languages.js';
 import { phoneTexts } from './texts/phone.js';
 import { roomTexts } from './texts/room.js';
@@ -42,6 +44,8 @@ const figure = Object.assign(document.createElement('div'), { className: 'phone-
 
 /** @type {import('./phone-language.js').PhoneLanguage} */
 let language = ENGLISH;
+/** It differs from the tag of `language` while a translation loads. */
+let wantedTag = language.tag;
 /** @type {RoomStage | undefined} */
 let stage;
 /** @type {typeof import('./team.js').teamTemplate | 'loading' | 'failed' | undefined} */
@@ -55,7 +59,12 @@ const write = connection && new PhoneWrite(connection, update);
 
 /** @param {string} tag */
 async function useLanguage(tag) {
-  language = (await loadPhoneLanguage(tag, update).catch(() => showLoadError('translation'))) ?? language;
+  wantedTag = tag;
+  const loaded = await loadPhoneLanguage(tag, update).catch(() => showLoadError('translation'));
+  // Arrow keys run through the list of languages, and a slow download must not undo a later choice.
+  if (tag !== wantedTag) return;
+  language = loaded ?? language;
+  wantedTag = language.tag;
   document.documentElement.lang = language.tag;
   showBanner(connection?.problem);
   const isSwitch = stage !== undefined;
@@ -131,13 +140,13 @@ function coverTemplate() {
   const room = connection?.room;
   if (connection && room?.state === 'stopped')
     return cover(
-      roomTexts().stopped,
+      roomTexts(language.tag).stopped,
       html`<h3>${texts.takeHome}</h3>
-        ${takeHome(connection, translate)}`,
+        ${takeHome(connection, language)}`,
     );
   if (!connection || connection.bye?.reason === 'no-room') return codeForm();
-  if (connection.hasGivenUp) return cover(texts.room(code), reloadButton());
-  if (!room) return cover(texts.room(code), html`<p role="status">${connection.problem ? '' : texts.joining}</p>`);
+  if (connection.hasGivenUp) return cover(texts.room({ code }), reloadButton());
+  if (!room) return cover(texts.room({ code }), html`<p role="status">${connection.problem ? '' : texts.joining}</p>`);
   if (room.place === 'title')
     return cover(
       translate(room.title),
@@ -156,7 +165,7 @@ function titleOf(room) {
   if (room?.state === 'stopped' || !room || ['title', 'end'].includes(room.place)) return 'Raft Playground';
   // A slide shows its title itself.
   if (room.hidden.title || room.slide) return 'Raft Playground';
-  return room.place === 'class' ? roomTexts().class : language.translate(room.parts[room.part].title);
+  return room.place === 'class' ? roomTexts(language.tag).class : language.translate(room.parts[room.part].title);
 }
 
 /** Starts to load the page of a team, and updates again once that has ended. */
@@ -194,7 +203,7 @@ function update() {
   poll?.update();
   const covering = coverTemplate();
   updateFigure(stage, { isCovered: covering !== undefined });
-  document.title = code ? `${phoneTexts(language.tag).room(code)} · Raft Playground` : 'Raft Playground';
+  document.title = code ? `${phoneTexts(language.tag).room({ code })} · Raft Playground` : 'Raft Playground';
   render(html`${headerTemplate(room)} ${mainTemplate(covering, stage)}`, page);
 }
 
@@ -215,13 +224,15 @@ function updateFigure(stage, { isCovered }) {
 
 /** @param {Room | undefined} room */
 function headerTemplate(room) {
-  const nextLanguage = LANGUAGES[(LANGUAGES.indexOf(language.tag) + 1) % LANGUAGES.length];
+  const texts = phoneTexts(language.tag);
+  const choose = (/** @type {{ target: HTMLSelectElement }} */ { target }) => switchLanguage(target.value);
+  // The old language stays if the chosen one fails to load, and `live` then resets the list.
+  const option = (/** @type {string} */ tag) =>
+    html`<option value=${tag} lang=${tag} .selected=${live(tag === wantedTag)}>${languageName(tag)}</option>`;
   return html`<header>
     <h1>${titleOf(room)}</h1>
-    <span>${room ? phoneTexts(language.tag).room(code) : nothing}</span>
-    <button type="button" lang=${nextLanguage} @click=${() => switchLanguage(nextLanguage)}>
-      ${new Intl.DisplayNames(nextLanguage, { type: 'language' }).of(nextLanguage)}
-    </button>
+    <span>${room ? texts.room({ code }) : nothing}</span>
+    <select aria-label=${texts.language} @change=${choose}>${LANGUAGES.map(option)}</select>
   </header>`;
 }
 

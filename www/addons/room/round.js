@@ -1,24 +1,24 @@
 // A round on the projector: how many of each team have decided, and then what Raft does and why.
 
 import { html, nothing } from 'lit-html';
-import { teamTexts } from './texts/team.js';
+import { joinSentences } from '../../core/model/punctuation.js';
+import { rulesTexts } from '../../views/why/texts.js';
+import { screenTexts } from './texts/screen.js';
 import { barTemplate, ruleTemplate, verdictOf } from './verdict.js';
 
 /** @typedef {import('./protocol.js').Decision} Decision */
 /** @typedef {import('./connection.js').Connection} Connection */
-/** @typedef {import('./texts/team.js').TeamTexts} TeamTexts */
 
 /**
  * @param {Connection} connection
  * @param {{ tag: string }} language
  */
-export function roundTemplate(connection, language) {
+export function roundTemplate(connection, { tag }) {
   const { round } = connection.room ?? {};
   if (!round) return nothing;
-  const texts = teamTexts(language.tag);
   const { decisions } = round;
   return html`<section class="round is-${round.phase} ${decisions.length > 4 ? 'is-crowded' : ''}">
-    ${round.phase === 'open' ? progress(connection, decisions, texts) : outcomes(decisions, texts)}
+    ${round.phase === 'open' ? progress(connection, decisions, tag) : outcomes(decisions, tag)}
   </section>`;
 }
 
@@ -27,9 +27,10 @@ export function roundTemplate(connection, language) {
  *
  * @param {Connection} connection
  * @param {Decision[]} decisions
- * @param {TeamTexts} texts
+ * @param {string} tag of a language
  */
-function progress(connection, decisions, texts) {
+function progress(connection, decisions, tag) {
+  const texts = screenTexts(tag).round;
   const row = (/** @type {Decision} */ { node, isSkipped }) => {
     const { size = 0, decided = 0 } = connection.tally?.teams[node] ?? {};
     // If this fails, the round is over or the banner tells of the lost room server.
@@ -37,12 +38,12 @@ function progress(connection, decisions, texts) {
     const canSkip = connection.hello?.role === 'presenter' && !isSkipped && decided < size;
     return html`<li>
       <b>${node}</b>
-      <span>${texts.rules.words.of({ some: decided, all: size })}</span>
+      <span>${rulesTexts(tag).words.of({ some: decided, all: size })}</span>
       <small>${isSkipped ? texts.skipped : texts.decided}</small>
       ${barTemplate(decided, size)}
       ${
         canSkip
-          ? html`<button type="button" aria-label="${texts.skip}: ${node}" @click=${skip}>${texts.skip}</button>`
+          ? html`<button type="button" aria-label=${texts.skipNode({ node })} @click=${skip}>${texts.skip}</button>`
           : nothing
       }
     </li>`;
@@ -68,12 +69,13 @@ function agreement({ outcome }) {
  * There is room for one rule: that of a node which breaks it, or of the team that erred most, or of a no.
  *
  * @param {Decision[]} decisions
- * @param {TeamTexts} texts
+ * @param {string} tag of a language
  */
-function outcomes(decisions, texts) {
+function outcomes(decisions, tag) {
+  const texts = screenTexts(tag).round;
   const rows = decisions.map((decision) => {
     const { same, all, raft } = agreement(decision);
-    const verdict = verdictOf(decision, texts);
+    const verdict = verdictOf(decision, tag);
     const interest = (verdict?.deviates ? 2 : 0) + (all - same) / (all || 1) + (raft ? 0 : 0.01);
     return { ...decision, same, all, raft, verdict, interest };
   });
@@ -83,16 +85,16 @@ function outcomes(decisions, texts) {
       ${rows.map(
         ({ node, kind, raft, same, all }) =>
           html`<li>
-            <b>${node} ${texts.does[kind][Number(raft)]}</b>${barTemplate(same, all)}
-            <span>${all > 0 ? texts.agree(same, all) : texts.nobody}</span>
+            <b>${texts.does[kind]({ node, yes: raft })}</b>${barTemplate(same, all)}
+            <span>${all > 0 ? texts.agree({ some: same, all }) : texts.nobody}</span>
           </li>`,
       )}
     </ul>
     ${
       verdict &&
       html`<div class="round-why">
-        <div><b>${verdict.sentence}</b> ${verdict.note}</div>
-        ${ruleTemplate(kind, verdict.last, texts)}
+        <div><b>${verdict.sentence}</b> ${joinSentences(verdict.notes, tag)}</div>
+        ${ruleTemplate(kind, verdict.last, tag)}
       </div>`
     }`;
 }

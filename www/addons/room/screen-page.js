@@ -6,6 +6,7 @@ import { violationValues } from '../../core/texts/violations.js';
 import { isUnanswered } from '../../teaching/lecture/poll.js';
 import { partText } from '../../teaching/lecture/presenter.js';
 import { pageTexts } from '../../core/texts/page.js';
+import { withMarkup } from '../../core/texts/with-markup.js';
 import { screenTexts } from './texts/screen.js';
 import { roomTexts } from './texts/room.js';
 import { isLocal, qrImage } from '../../core/widgets/qr-image.js';
@@ -71,6 +72,7 @@ export function joinTemplate(site, room, joined, language) {
   } else {
     subtitle = translate(room.subtitle);
   }
+  const onlyHere = withMarkup(words.onlyHere, { option: html`<code>--listen</code>` });
   return html`<section class="join" aria-label=${pageTexts(tag).qrCode}>
     <header>
       <h1>${isOver && room.end ? translate(room.end) : titleOf(room, language)}</h1>
@@ -79,8 +81,8 @@ export function joinTemplate(site, room, joined, language) {
     <img src=${lastQrCode.image} alt=${url} />
     <p class="join-invitation">${invitation}</p>
     <p class="join-address"><span>${start}</span><wbr /><b>${room.code}</b></p>
-    <p class="join-count"><b>${joined}</b> ${words.joined}</p>
-    ${isLocal(url) ? html`<p role="note">${words.onlyHere} <code>--listen</code>.</p>` : nothing}
+    <p class="join-count">${withMarkup(words.joined, { count: html`<b>${joined}</b>` })}</p>
+    ${isLocal(url) ? html`<p role="note">${onlyHere}</p>` : nothing}
     ${room.admits || isStopped ? nothing : html`<p role="note">${words.isClosed}</p>`}
   </section>`;
 }
@@ -120,8 +122,8 @@ function pollStatus({ votes }, tally, words) {
   const answered = lastVote?.answered ?? tally?.answered ?? 0;
   // People who have answered and then left no longer count as joined.
   const total = Math.max(answered, tally?.joined ?? 0);
-  const lines = [words.answered(answered, total)];
-  if (lastVote && lastVote.none > 0) lines.push(words.choseNone(lastVote.none));
+  const lines = [words.answered({ count: answered, all: total })];
+  if (lastVote && lastVote.none > 0) lines.push(words.choseNone({ count: lastVote.none }));
   return lines;
 }
 
@@ -140,7 +142,7 @@ function classStatus({ round, writes, teams, plays, hasQuestion }, tally, words)
   if (teams) lines.push(words.teams);
   // With an empty queue the line invites the class to write, but a team that is deciding a round has no form for that.
   const queued = tally?.queued ?? 0;
-  if (writes && (!round || queued > 0)) lines.push(words.queued(queued));
+  if (writes && (!round || queued > 0)) lines.push(words.queued({ count: queued }));
   return lines;
 }
 

@@ -18,6 +18,7 @@ import { pollAnswer } from '../../teaching/lecture/poll.js';
 import { diagramHtml } from '../../teaching/diagrams/diagrams.js';
 import { fitSlide, slideTemplate } from '../../teaching/lecture/slide.js';
 import { TalkWindow } from '../../teaching/lecture/windows.js';
+import { chooseLanguage } from '../../core/texts/choose-language.js';
 import { ENGLISH, loadFormerSentences, loadLanguage } from '../../core/texts/languages.js';
 import { plainText } from '../../core/texts/plain-text.js';
 import { screenTexts } from './texts/screen.js';
@@ -96,16 +97,16 @@ class RoomScreen {
    * @returns {import('../../teaching/lecture/windows.js').Host<Command>}
    */
   #host(code) {
-    const { tag, translate } = this.#language;
+    const language = this.#language;
     return {
-      language: this.#language,
+      language,
       shown: () => this.#forWindow,
       step: (direction) => (direction === '→' ? this.#forward() : this.#send({ do: 'back' })),
       send: (command) => this.#send(command),
       locals: {
         stop: () => this.#confirmStop(),
         home: () =>
-          render(takeHome(this.#connection, translate), openDialog(document.body, screenTexts(tag).home, 'home')),
+          render(takeHome(this.#connection, language), openDialog(document.body, screenTexts(language.tag).home, 'home')),
         results: async () => {
           const reply = await this.#send({ do: 'results', spreadsheet: true });
           if (reply) saveFile(`answers-${code}.csv`, String(reply.result));
@@ -182,7 +183,7 @@ class RoomScreen {
         const vocabulary = /** @type {import('../../core/model/types.js').Vocabulary} */ ({
           epoch: this.#connection.scene?.epoch,
         });
-        return view ? this.#language.translate(thingLabel(thing, view, vocabulary)) : '';
+        return view ? thingLabel(thing, view, vocabulary, this.#language.tag) : '';
       },
     };
   }
@@ -277,7 +278,7 @@ class RoomScreen {
       else if (performance.now() - opened > CONFIRM_DELAY) stop();
     });
     render(
-      html`<p>${words.stopWarning} ${words.stopKeys}</p>
+      html`<p>${words.stopWarning}</p>
         ${button(words.stopNow, stop, undefined, 'primary')}`,
       body,
     );
@@ -433,7 +434,8 @@ const query = new URLSearchParams(location.search);
 const theme = query.get('theme');
 applyTheme(theme === 'light' || theme === 'dark' ? theme : undefined);
 watchLoadErrors();
-const loading = loadLanguage(query.get('lang') ?? navigator.language).catch(() => showLoadError('translation'));
+const wantedTag = chooseLanguage([query.get('lang') ?? '', ...navigator.languages]);
+const loading = loadLanguage(wantedTag).catch(() => showLoadError('translation'));
 loading.then((language = ENGLISH) => {
   document.documentElement.lang = language.tag;
   const code = query.get('code')?.trim().toUpperCase();

@@ -6,6 +6,7 @@ import { commandText } from '../../core/model/commands.js';
 import { errorMessage } from '../../core/model/errors.js';
 import { formatCount, formatDuration, formatMoment } from '../../core/model/format.js';
 import { clientName, reword, rewordValue } from '../../core/model/names.js';
+import { ENGLISH } from '../../core/texts/languages.js';
 import { openDialog } from '../../core/widgets/dialog.js';
 import { isLocal } from '../../core/widgets/qr-image.js';
 import { saveFile } from '../../core/widgets/save-file.js';
@@ -109,7 +110,7 @@ export class Detail {
     const showRuns = () => {
       // The overview names no scene, and a new number fetches the runs anew.
       const source = { send: () => send('runs'), room: { code, state, scene: performance.now() } };
-      render(takeHome(source), openDialog(document.body, `The runs of ${code}`, 'runs'));
+      render(takeHome(source, ENGLISH), openDialog(document.body, `The runs of ${code}`, 'runs'));
     };
     const saveCounts = async () => {
       const csv = await connection.send({ do: 'results', room: code, spreadsheet: true });

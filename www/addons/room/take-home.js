@@ -43,15 +43,16 @@ export function fileName(code, run, now = new Date()) {
  * Asks the room server when it first renders, and after a failure with each render.
  *
  * @param {RoomConnection} connection
+ * @param {Pick<import('../../core/texts/languages.js').Language, 'tag' | 'translate'>} language
  */
-export function takeHome(connection, translate = (/** @type {string} */ title) => title) {
-  const { home } = roomTexts();
+export function takeHome(connection, { tag, translate }) {
+  const { home } = roomTexts(tag);
   const key = `${connection.room?.code} ${connection.room?.state} ${connection.room?.scene}`;
   if (fetched?.key !== key) fetched = { key, runs: fetchRuns(connection) };
-  const page = `../?view=stage&lang=${document.documentElement.lang}`;
+  const page = `../?view=stage&lang=${tag}`;
   const row = (/** @type {SavedRun & { link?: string }} */ { name, title, text, link }, /** @type {number} */ at) =>
     html`<li>
-      <span id="run-${at}">${name === 'class' ? roomTexts().class : translate(title)}</span>
+      <span id="run-${at}">${name === 'class' ? roomTexts(tag).class : translate(title)}</span>
       <div>
         <button
           type="button"

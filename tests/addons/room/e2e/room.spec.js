@@ -343,7 +343,7 @@ test('a phone whose WebSocket is blocked says so, in its language', async ({ pag
   await page.routeWebSocket(/api\/socket/, (socket) => (isBlocked ? socket.close() : socket.connectToServer()));
   await page.goto(`${site}room/?code=${code}`);
   await expect(banner(page)).toContainText('something is blocking its live connection');
-  await button(page, 'Deutsch').click();
+  await page.getByRole('combobox', { name: 'Language' }).selectOption({ label: 'Deutsch' });
   await expect(banner(page)).toContainText('etwas blockiert seine Live-Verbindung');
   isBlocked = false;
   await expect(banner(page)).toBeEmpty();
