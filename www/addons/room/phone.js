@@ -232,7 +232,9 @@ function headerTemplate(room) {
   return html`<header>
     <h1>${titleOf(room)}</h1>
     <span>${room ? texts.room({ code }) : nothing}</span>
-    <select aria-label=${texts.language} @change=${choose}>${LANGUAGES.map(option)}</select>
+    <select aria-label=${texts.language} @change=${choose}>
+      ${LANGUAGES.map(option)}
+    </select>
   </header>`;
 }
 

@@ -18,20 +18,20 @@ import { pollAnswer } from '../../teaching/lecture/poll.js';
 import { diagramHtml } from '../../teaching/diagrams/diagrams.js';
 import { fitSlide, slideTemplate } from '../../teaching/lecture/slide.js';
 import { TalkWindow } from '../../teaching/lecture/windows.js';
-import { chooseLanguage } from '../../core/texts/choose-language.js';
-import { ENGLISH, loadFormerSentences, loadLanguage } from '../../core/texts/languages.js';
+import { loadFormerSentences } from '../../core/texts/languages.js';
 import { plainText } from '../../core/texts/plain-text.js';
 import { screenTexts } from './texts/screen.js';
 import { actionBar } from '../../core/widgets/action-bar.js';
 import { withCode } from '../../core/widgets/code.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
 import { focusContextOf } from '../../core/widgets/focus-context.js';
-import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
+import { watchLoadErrors } from '../../core/widgets/load-errors.js';
 import { isMenuOpen, openMenu } from '../../core/widgets/menu.js';
 import { recedeWhenIdle } from '../../core/widgets/projector.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 import { applyTheme } from '../../core/widgets/theme.js';
 import { Connection } from './connection.js';
+import { loadPageLanguage } from './page-language.js';
 import { RoomStage } from './room-stage.js';
 import { roundTemplate } from './round.js';
 import { forwardAction, screenActions } from './screen-actions.js';
@@ -106,7 +106,10 @@ class RoomScreen {
       locals: {
         stop: () => this.#confirmStop(),
         home: () =>
-          render(takeHome(this.#connection, language), openDialog(document.body, screenTexts(language.tag).home, 'home')),
+          render(
+            takeHome(this.#connection, language),
+            openDialog(document.body, screenTexts(language.tag).home, 'home'),
+          ),
         results: async () => {
           const reply = await this.#send({ do: 'results', spreadsheet: true });
           if (reply) saveFile(`answers-${code}.csv`, String(reply.result));
@@ -248,7 +251,7 @@ class RoomScreen {
       this.#say(warning ? String(warning) : '');
       return { result };
     } catch (error) {
-      return this.#say(plainText(this.#language.translate(errorMessage(error))));
+      return this.#say(plainText(errorMessage(error)));
     }
   }
 
@@ -434,10 +437,7 @@ const query = new URLSearchParams(location.search);
 const theme = query.get('theme');
 applyTheme(theme === 'light' || theme === 'dark' ? theme : undefined);
 watchLoadErrors();
-const wantedTag = chooseLanguage([query.get('lang') ?? '', ...navigator.languages]);
-const loading = loadLanguage(wantedTag).catch(() => showLoadError('translation'));
-loading.then((language = ENGLISH) => {
-  document.documentElement.lang = language.tag;
+loadPageLanguage().then((language) => {
   const code = query.get('code')?.trim().toUpperCase();
   if (code) return void new RoomScreen(code, language, { isPresenter: query.get('view') === 'notes' });
   const { noCode, allRooms } = screenTexts(language.tag);

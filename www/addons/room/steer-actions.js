@@ -13,10 +13,12 @@ export class Actions {
   /**
    * @param {import('./connection.js').Connection} connection
    * @param {() => void} draw
+   * @param {import('../../core/texts/languages.js').Language} language
    */
-  constructor(connection, draw) {
+  constructor(connection, draw, language) {
     this.connection = connection;
     this.draw = draw;
+    this.language = language;
   }
 
   /**

@@ -4,14 +4,17 @@
 import { html, nothing, render } from 'lit-html';
 import { commandText } from '../../core/model/commands.js';
 import { errorMessage } from '../../core/model/errors.js';
-import { formatCount, formatDuration, formatMoment } from '../../core/model/format.js';
-import { clientName, reword, rewordValue } from '../../core/model/names.js';
-import { ENGLISH } from '../../core/texts/languages.js';
+import { formatDuration, formatMoment } from '../../core/model/format.js';
+import { localName, reword, rewordValue } from '../../core/model/names.js';
+import { epochName, labelText, roleName } from '../../core/model/protocol-words.js';
+import { joinItems } from '../../core/model/punctuation.js';
+import { withMarkup } from '../../core/texts/with-markup.js';
 import { openDialog } from '../../core/widgets/dialog.js';
 import { isLocal } from '../../core/widgets/qr-image.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 import { onSubmit } from './on-submit.js';
 import { takeHome } from './take-home.js';
+import { steerTexts } from './texts/steer.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
 /** @typedef {import('./steer-tree.js').Row} Row */
@@ -20,10 +23,11 @@ import { takeHome } from './take-home.js';
  * @param {string} name
  * @param {string[]} heads
  * @param {unknown[][]} rows
+ * @param {string} [className]
  */
-const table = (name, heads, rows) =>
+const table = (name, heads, rows, className = '') =>
   html`<div class="scroll" tabindex="0" role="region" aria-label=${name}>
-    <table class="plain ${name.toLowerCase()}">
+    <table class="plain ${className}">
       <thead>
         <tr>
           ${heads.map((head) => html`<th>${head}</th>`)}
@@ -53,8 +57,13 @@ export class Detail {
     this.#actions = actions;
   }
 
+  get #tag() {
+    return this.#actions.language.tag;
+  }
+
   /** @param {Row} row */
   template(row) {
+    const texts = steerTexts(this.#tag);
     const { room } = row;
     const { connection } = this.#actions;
     const inject = (/** @type {HTMLInputElement} */ field) =>
@@ -64,24 +73,24 @@ export class Detail {
         if (field.value === step) field.value = '';
         return warning;
       });
-    return html`<section class="detail" aria-label="Details">
+    return html`<section class="detail" aria-label=${texts.details}>
       ${this.#subject(row)}
       <form ?hidden=${room.state === 'stopped'} @submit=${onSubmit(inject)}>
         <p class="row">
-          <label for="step">Step for ${room.code}</label>
+          <label for="step">${texts.step.label({ code: room.code })}</label>
           <input
             id="step"
             required
             autocomplete="off"
             autocapitalize="off"
             spellcheck="false"
-            placeholder="put c1 x 1, or crash n3"
+            placeholder=${texts.step.example}
           />
-          <button>Inject</button>
+          <button>${texts.step.inject}</button>
         </p>
       </form>
       ${this.#actions.outcome(`step ${room.code}`)}
-      <ol class="steps" aria-label="The latest injected steps">
+      <ol class="steps" aria-label=${texts.step.latest}>
         ${room.steps.map(({ number, text }) => html`<li><span class="muted">${number}</span> <code>${text}</code></li>`)}
       </ol>
     </section>`;
@@ -93,13 +102,23 @@ export class Detail {
     if (client) return request ? this.#request(row, client, request) : this.#client(row, client);
     if (!run) return this.#room(room);
     const requests = run.clients.reduce((sum, { requests }) => sum + requests, 0);
-    return html`<h3>${room.code}, ${run.name}: ${run.title}</h3>
-      <p>This run is not on screen. It had ${formatCount(requests, 'request')} when the room left it.</p>`;
+    return html`${this.#heading([room.code, run.name], this.#actions.language.translate(run.title))}
+      <p>${steerTexts(this.#tag).leftRun({ count: requests })}</p>`;
+  }
+
+  /**
+   * @param {string[]} path the code of a room, and the name of a run that is not on screen
+   * @param {string} title
+   */
+  #heading(path, title) {
+    return html`<h3>${steerTexts(this.#tag).titled({ place: joinItems(path, this.#tag), title })}</h3>`;
   }
 
   /** @param {RoomSummary} room */
-  #room({ code, name, title, state, definition, joined, place, sentence, now, nodes, failure, epoch: word = 'epoch' }) {
-    const { connection } = this.#actions;
+  #room(room) {
+    const { code, name, title, state, definition, joined, place } = room;
+    const { connection, language } = this.#actions;
+    const { room: texts, state: states } = steerTexts(language.tag);
     /**
      * @param {string} label
      * @param {() => Promise<unknown>} action
@@ -110,51 +129,61 @@ export class Detail {
     const showRuns = () => {
       // The overview names no scene, and a new number fetches the runs anew.
       const source = { send: () => send('runs'), room: { code, state, scene: performance.now() } };
-      render(takeHome(source, ENGLISH), openDialog(document.body, `The runs of ${code}`, 'runs'));
+      render(takeHome(source, language), openDialog(document.body, texts.runsOf({ code }), 'runs'));
     };
     const saveCounts = async () => {
       const csv = await connection.send({ do: 'results', room: code, spreadsheet: true });
       saveFile(`answers-${code}.csv`, String(csv));
     };
-    const stop = async () => confirm(`Stop ${code} for everybody? A stopped room cannot be restarted.`) && send('stop');
-    const remove = async () => confirm(`Remove ${code} with its runs and its counts?`) && send('remove');
+    const stop = async () => confirm(texts.confirmStop({ code })) && send('stop');
+    const remove = async () => confirm(texts.confirmRemove({ code })) && send('remove');
     const address = new URL(code, connection.hello?.url).href;
-    return html`<h3>${code}: ${title || name}</h3>
-      <p>${state} · ${joined} joined · ${place}</p>
+    // Without a language in the address, the projector chooses the same one from the browser's.
+    const hasChosenLanguage = new URLSearchParams(location.search).has('lang');
+    const query = `?code=${code}${hasChosenLanguage ? `&lang=${language.tag}` : ''}`;
+    return html`${this.#heading([code], language.translate(title || name))}
+      <p>${states[state]} · ${texts.joined({ count: joined })} · <span lang="en">${place}</span></p>
       <p class="row">
-        <a class="button primary" id="projector" target="_blank" href="screen.html?code=${code}">Open the projector</a>
-        <a target="_blank" href="screen.html?code=${code}&view=notes">Presenter’s window</a>
-        <a target="_blank" href="./?code=${code}">Phone page</a>
+        <a class="button primary" id="projector" target="_blank" href="screen.html${query}">${texts.projector}</a>
+        <a target="_blank" href="screen.html${query}&view=notes">${texts.presenter}</a>
+        <a target="_blank" href="./${query}">${texts.phone}</a>
       </p>
-      <p>Students join at <strong>${address}</strong></p>
+      <p>${withMarkup(texts.address, { address: html`<strong>${address}</strong>` })}</p>
       <p class="warning" ?hidden=${!isLocal(address) || state === 'stopped'}>
-        Only this computer can open that address. For phones, start the room server again with <code>--listen</code>;
-        the room will go on.
+        ${withMarkup(texts.onlyHere, { option: html`<code>--listen</code>` })}
       </p>
       <p class="row">
-        ${state === 'stopped' ? nothing : [button('Back', () => send('back')), button('Next', () => send('next'))]}
-        ${button('Save the counts', saveCounts)}
-        <button @click=${showRuns}>Saved runs…</button>
-        ${state === 'stopped' ? button('Remove…', remove) : button('Stop…', stop)}
+        ${state === 'stopped' ? nothing : [button(texts.back, () => send('back')), button(texts.next, () => send('next'))]}
+        ${button(texts.saveCounts, saveCounts)}
+        <button @click=${showRuns}>${texts.savedRuns}</button>
+        ${state === 'stopped' ? button(texts.remove, remove) : button(texts.stop, stop)}
       </p>
-      ${this.#actions.outcome(code)}
-      <div ?hidden=${nodes.length === 0}>
-        <h3>The cluster at ${formatMoment(now)}</h3>
-        <p>${sentence}</p>
-        <p class="error">${failure}</p>
-        ${table(
-          'Servers',
-          ['server', 'role', word, 'last', 'committed'],
-          nodes.map(({ id, role, epoch, last, committed }) => [id, role, epoch, last, committed]),
-        )}
-      </div>
-      ${
-        definition &&
-        html`<p class="muted">
-          Runs ${definition.name}, ${definition.revision ? `revision ${definition.revision}` : 'as shipped'}:
-          <code>${definition.id}</code>
-        </p>`
-      }`;
+      ${this.#actions.outcome(code)} ${this.#cluster(room)} ${definition && this.#source(definition)}`;
+  }
+
+  /** @param {RoomSummary} room */
+  #cluster({ sentence = '', now, nodes, failure, epoch: epochWord }) {
+    const { tag, translate } = this.#actions.language;
+    const { room: texts, servers: heads } = steerTexts(tag);
+    const roleText = (/** @type {string} */ role) =>
+      role === 'down' || role === 'paused' ? heads[role] : roleName(role, tag);
+    return html`<div ?hidden=${nodes.length === 0}>
+      <h3>${texts.cluster({ time: formatMoment(now) })}</h3>
+      <p>${translate(sentence)}</p>
+      <p class="error" lang="en">${failure}</p>
+      ${table(
+        heads.name,
+        [heads.server, heads.role, epochWord ? epochName(epochWord, tag) : heads.epoch, heads.last, heads.committed],
+        nodes.map(({ id, role, epoch, last, committed }) => [id, roleText(role), epoch, last, committed]),
+      )}
+    </div>`;
+  }
+
+  /** @param {import('./protocol.d.ts').Source} definition */
+  #source({ name, revision, id }) {
+    const { runsRevision, runsShipped } = steerTexts(this.#tag).room;
+    const message = revision ? runsRevision : runsShipped;
+    return html`<p class="muted">${withMarkup(message, { id: html`<code>${id}</code>` }, { name, revision })}</p>`;
   }
 
   /**
@@ -162,18 +191,20 @@ export class Detail {
    * @param {import('./protocol.d.ts').ClientSummary} client
    */
   #client({ room, run }, { id, requests, answered, mean, deviation, latest }) {
-    return html`<h3>${room.code}${run && `, ${run.name}`}: ${clientName(id)}</h3>
-      <p>${formatCount(requests, 'request')}, ${answered} answered</p>
-      <p>Duration in simulated time: mean ${duration(mean)}, standard deviation ${duration(deviation)}</p>
+    const tag = this.#tag;
+    const { client: texts, requests: heads } = steerTexts(tag);
+    return html`${this.#heading(run ? [room.code, run.name] : [room.code], localName(id, tag))}
+      <p>${texts.counts({ count: requests, answered })}</p>
+      <p>${texts.durations({ mean: duration(mean), deviation: duration(deviation) })}</p>
       ${table(
-        'Requests',
-        ['number', 'request', 'sent at', 'duration', 'answer'],
+        heads.name,
+        [heads.number, heads.request, heads.sentAt, heads.duration, heads.answer],
         latest.map((each) => [
           each.number,
           commandText(each.text),
           formatMoment(each.at),
           duration(each.duration),
-          each.answer ?? '–',
+          each.answer === undefined ? '–' : labelText(each.answer, tag),
         ]),
       )}`;
   }
@@ -186,18 +217,24 @@ export class Detail {
   #request(row, client, { number, text, at, answer, duration: micros }) {
     this.#load(row, client.id, number);
     const { messages = [], error = '' } = this.#history.id === row.id ? this.#history : {};
+    const tag = this.#tag;
+    const { request: texts, messages: heads } = steerTexts(tag);
+    const time = formatMoment(at);
     // Of an old request, only the messages are up to date.
-    const withoutAnswer = row.isOld ? '.' : '. No answer yet.';
-    const outcome = answer ? `, and answered after ${duration(micros)}: ${answer}` : withoutAnswer;
-    return html`<h3>Request ${number} of ${clientName(client.id)}: ${commandText(text)}</h3>
-      <p>Sent at ${formatMoment(at)}${outcome}</p>
+    const withoutAnswer = row.isOld ? texts.sent({ time }) : texts.waits({ time });
+    const outcome = answer
+      ? texts.answered({ time, duration: duration(micros), answer: labelText(answer, tag) })
+      : withoutAnswer;
+    return html`<h3>${texts.heading({ number, client: localName(client.id, tag), command: commandText(text) })}</h3>
+      <p>${outcome}</p>
       <p class="error">${error || nothing}</p>
       ${table(
-        'Messages',
-        ['sent at', 'link', 'message', 'fate'],
+        heads.name,
+        [heads.sentAt, heads.link, heads.message, heads.fate],
         messages.map(({ at, from, to, text, fate }) =>
           from ? [formatMoment(at), reword(`${from} → ${to}`), rewordValue(text), fate] : ['', '', text, ''],
         ),
+        'messages',
       )}`;
   }
 

@@ -3,15 +3,19 @@
 import { html, nothing, render } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { decodeText } from '../../core/model/decode-text.js';
-import { formatCount } from '../../core/model/format.js';
 import { fileTexts } from '../../core/model/texts/files.js';
 import { openDialog } from '../../core/widgets/dialog.js';
+import { roomTexts } from './texts/room.js';
+import { steerTexts } from './texts/steer.js';
 
 /** @typedef {import('./protocol.d.ts').Overview} Overview */
 /** @typedef {import('./steer-actions.js').Actions} Actions */
 
 /** The room server's limit. Much larger files would end the connection. */
 const MAX_BYTES = 2 * 2 ** 20;
+
+/** @param {Actions} actions */
+const textsOf = ({ language }) => steerTexts(language.tag).programs;
 
 /**
  * Applies all files or none.
@@ -21,25 +25,26 @@ const MAX_BYTES = 2 * 2 ** 20;
  */
 export const applyFiles = (actions, chosen) =>
   actions.run('apply', async () => {
-    if (chosen.length === 0) throw new Error('Only files can be applied. Save the text as a .toml file first.');
-    if (chosen.reduce((sum, file) => sum + file.size, 0) > MAX_BYTES) {
-      throw new Error('These files exceed 2 MB in total. Apply fewer at a time.');
-    }
+    const texts = textsOf(actions);
+    if (chosen.length === 0) throw new Error(texts.onlyFiles);
+    if (chosen.reduce((sum, file) => sum + file.size, 0) > MAX_BYTES) throw new Error(texts.tooLarge);
     /** @type {string[]} */
     const guesses = [];
     const read = async (/** @type {File} */ file) => {
       const bytes = await file.arrayBuffer().catch(() => undefined);
-      const { notUtf8 } = fileTexts('en').file;
-      const text = bytes && decodeText(bytes, (line) => guesses.push(`“${file.name}”: ${notUtf8({ line })}`));
-      if (text === undefined) throw new Error(`“${file.name}” is not a text file, so nothing was applied.`);
-      return { name: file.name, text };
+      const { notUtf8 } = fileTexts(actions.language.tag).file;
+      const { name } = file;
+      const text =
+        bytes && decodeText(bytes, (line) => guesses.push(texts.warning({ name, warning: notUtf8({ line }) })));
+      if (text === undefined) throw new Error(texts.notText({ name }));
+      return { name, text };
     };
     const files = await Promise.all(chosen.map(read));
     const applied = /** @type {import('./protocol.d.ts').Applied} */ (
       await actions.connection.send({ do: 'apply', files })
     );
     const { created, updated, unchanged, warnings } = applied;
-    return [`${created} created, ${updated} updated, ${unchanged} unchanged`, ...guesses, ...warnings].join('\n');
+    return [texts.applied({ created, updated, unchanged }), ...guesses, ...warnings].join('\n');
   });
 
 /**
@@ -50,32 +55,35 @@ export const applyFiles = (actions, chosen) =>
  * @param {(code: string) => void} onStart called with the code of the new room
  */
 export function programsTemplate(actions, { definitions, shipped }, onStart) {
+  const texts = textsOf(actions);
   const row = (/** @type {ProgramRow} */ program) => programRow(actions, program, onStart);
   // An applied definition hides a shipped one with its name.
-  const visible = shipped.filter(({ name }) => !definitions.some((other) => other.name === name));
+  const visible = shipped
+    .filter(({ name }) => !definitions.some((other) => other.name === name))
+    .map((program) => ({ ...program, title: actions.language.translate(program.title) }));
   const lectures = visible.filter(({ kind }) => kind === 'lecture');
   const stories = visible.filter(({ kind }) => kind === 'scenario');
   const classCluster = {
-    title: 'The cluster of the class',
-    about: 'no script: students write keys or play the servers',
+    title: roomTexts(actions.language.tag).class,
+    about: texts.aboutClass,
     source: {},
     isPrimary: true,
   };
   return html`<section class="programs" aria-labelledby="start-title">
-    <h2 id="start-title">Start a room</h2>
-    <p class="muted">Each room gets a code, with which your students join on their phones.</p>
+    <h2 id="start-title">${texts.heading}</h2>
+    <p class="muted">${texts.codeHint}</p>
     ${actions.outcome('start')}
-    ${lectures.map(({ name, title }) => row({ title, about: 'a lecture', source: { definition: name }, isPrimary: true }))}
+    ${lectures.map(({ name, title }) => row({ title, about: texts.aboutLecture, source: { definition: name }, isPrimary: true }))}
     ${row(classCluster)}
     <details>
-      <summary>${stories.length} shipped stories</summary>
+      <summary>${texts.stories({ count: stories.length })}</summary>
       <div class="scroll">
         ${stories.map(({ name, title }) => row({ title, about: name, source: { definition: name } }))}
       </div>
     </details>
-    <h2>Your definitions</h2>
-    ${definitions.length > 0 ? nothing : html`<p class="muted">Apply your own lectures and stories to start them here.</p>`}
-    ${filePicker(actions)} ${actions.outcome('apply')}
+    <h2>${texts.definitions}</h2>
+    ${definitions.length > 0 ? nothing : html`<p class="muted">${texts.noDefinitions}</p>`} ${filePicker(actions)}
+    ${actions.outcome('apply')}
     <ul>
       ${repeat(
         definitions,
@@ -102,14 +110,19 @@ export function programsTemplate(actions, { definitions, shipped }, onStart) {
  * @param {(code: string) => void} onStart
  */
 function programRow(actions, { title, about, source, isPrimary = false }, onStart) {
+  const texts = textsOf(actions);
   const start = async () => {
     const { code } = /** @type {{ code: string }} */ (await actions.connection.send({ do: 'start', ...source }));
     return onStart(code);
   };
   return html`<div class="program">
     <span>${title}<small>${about}</small></span>
-    <button class=${isPrimary ? 'primary' : ''} aria-label="Start ${title}" @click=${() => actions.run('start', start)}>
-      Start
+    <button
+      class=${isPrimary ? 'primary' : ''}
+      aria-label=${texts.startNamed({ title })}
+      @click=${() => actions.run('start', start)}
+    >
+      ${texts.start}
     </button>
   </div>`;
 }
@@ -122,27 +135,30 @@ function programRow(actions, { title, about, source, isPrimary = false }, onStar
  * @param {(program: ProgramRow) => unknown} row draws a program with its Start button
  */
 function definitionItem(actions, { name, kind, state, revisions }, row) {
+  const texts = textsOf(actions);
   const newestFirst = [...revisions].sort((a, b) => b.revision - a.revision);
   const newest = {
     title: newestFirst[0].title || name,
-    about: `${name} · ${kind === 'scenario' ? 'story' : kind} · ${state}`,
+    about: `${name} · ${texts.kind[kind]} · ${steerTexts(actions.language.tag).state[state]}`,
     source: { definition: name },
     isPrimary: true,
   };
   const revisionRow = (/** @type {(typeof revisions)[number]} */ { revision, id }) =>
     row({
-      title: `${name}, revision ${revision}`,
+      title: texts.revision({ name, revision }),
       about: html`<code>${id}</code>
-        <button class="link" @click=${() => showDefinition(actions, name, revision)}>Show the text</button>`,
+        <button class="link" @click=${() => showDefinition(actions, name, revision)}>${texts.showText}</button>`,
       source: { definition: name, revision },
     });
   return html`<li>
     ${row(newest)}
     <details>
-      <summary class="muted">${formatCount(revisions.length, 'revision')}</summary>
+      <summary class="muted">${texts.revisions({ count: revisions.length })}</summary>
       ${repeat(newestFirst, ({ revision }) => revision, revisionRow)}
     </details>
-    <button class="link" aria-label="Remove ${name}…" @click=${() => removeDefinition(actions, name)}>Remove…</button>
+    <button class="link" aria-label=${texts.removeNamed({ name })} @click=${() => removeDefinition(actions, name)}>
+      ${texts.remove}
+    </button>
   </li>`;
 }
 
@@ -154,7 +170,7 @@ function definitionItem(actions, { name, kind, state, revisions }, row) {
 const showDefinition = (actions, name, revision) =>
   actions.run('apply', async () => {
     const text = await actions.connection.send({ do: 'definition', name, revision });
-    const body = openDialog(document.body, `${name}, revision ${revision}`, 'definition');
+    const body = openDialog(document.body, textsOf(actions).revision({ name, revision }), 'definition');
     body.tabIndex = 0;
     render(html`<pre>${text}</pre>`, body);
   });
@@ -165,16 +181,17 @@ const showDefinition = (actions, name, revision) =>
  */
 const removeDefinition = (actions, name) =>
   actions.run('apply', async () => {
-    if (!confirm(`Remove ${name} and all its revisions? Rooms that use it keep their own copy and stay open.`))
-      return undefined;
+    const texts = textsOf(actions);
+    if (!confirm(texts.confirmRemove({ name }))) return undefined;
     await actions.connection.send({ do: 'delete', name });
     // The button that had the focus has gone.
     document.getElementById('apply')?.focus();
-    return `${name} is removed.`;
+    return texts.removed({ name });
   });
 
 /** @param {Actions} actions */
 function filePicker(actions) {
+  const texts = textsOf(actions);
   const choose = (/** @type {{ target: HTMLInputElement }} */ { target }) => {
     const files = [...(target.files ?? [])];
     // Otherwise the same file could not be chosen again after an edit.
@@ -182,8 +199,8 @@ function filePicker(actions) {
     if (files.length > 0) applyFiles(actions, files);
   };
   return html`<p class="row">
-    <button id="apply" @click=${() => document.getElementById('files')?.click()}>Apply files…</button>
-    <span class="muted">or drop them on this page</span>
+    <button id="apply" @click=${() => document.getElementById('files')?.click()}>${texts.apply}</button>
+    <span class="muted">${texts.orDrop}</span>
     <input id="files" type="file" multiple hidden @change=${choose} />
   </p>`;
 }

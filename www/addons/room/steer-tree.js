@@ -5,8 +5,9 @@
 import { html, nothing } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { commandText } from '../../core/model/commands.js';
-import { formatCount } from '../../core/model/format.js';
-import { clientName } from '../../core/model/names.js';
+import { localName } from '../../core/model/names.js';
+import { labelText } from '../../core/model/protocol-words.js';
+import { steerTexts } from './texts/steer.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
 /** @typedef {import('./protocol.d.ts').ClientSummary} Client */
@@ -35,6 +36,12 @@ export class Tree {
   #openInSearch = new Map();
   /** It outlasts a search that hides it. */
   #chosen = '';
+  #language;
+
+  /** @param {import('../../core/texts/languages.js').Language} language */
+  constructor(language) {
+    this.#language = language;
+  }
 
   /** @param {string} id */
   select(id) {
@@ -60,15 +67,16 @@ export class Tree {
    * @returns {Item}
    */
   #roomItem(room) {
+    const { tag, translate } = this.#language;
     const runs = room.otherRuns.map((run) => {
       const id = `${room.code}-${run.name}`;
       const children = run.clients.map((client) => this.#clientItem(id, { room, run, client }));
-      return { room, run, id, label: run.title, hint: run.name, children };
+      return { room, run, id, label: translate(run.title), hint: run.name, children };
     });
     const clients = room.clients.map((client) => this.#clientItem(room.code, { room, client }));
     const id = room.code;
     const label = `${room.code} ${room.name}`;
-    return { room, id, label, hint: room.state, children: [...clients, ...runs] };
+    return { room, id, label, hint: steerTexts(tag).state[room.state], children: [...clients, ...runs] };
   }
 
   /**
@@ -78,20 +86,28 @@ export class Tree {
    */
   #clientItem(parent, subject) {
     const { client } = subject;
+    const { tag } = this.#language;
+    const texts = steerTexts(tag).tree;
     const id = `${parent}-${client.id}`;
     /** @type {Item[]} */
     const children = client.latest.map((request) => {
       const label = commandText(request.text);
-      const hint = request.answer ?? 'no answer';
+      const hint = request.answer === undefined ? texts.noAnswer : labelText(request.answer, tag);
       return { ...subject, request, id: `${id}-${request.number}`, label, hint, children: [] };
     });
     // Newer requests do not take away the one that the user is reading.
     const read = this.selected;
     const number = read?.request?.number ?? Infinity;
     if (read && this.#chosen === `${id}-${number}` && number < (client.latest.at(-1)?.number ?? 0)) {
-      children.push({ ...read, ...subject, hint: 'earlier', isOld: true });
+      children.push({ ...read, ...subject, hint: texts.earlier, isOld: true });
     }
-    return { ...subject, id, label: clientName(client.id), hint: formatCount(client.requests, 'request'), children };
+    return {
+      ...subject,
+      id,
+      label: localName(client.id, tag),
+      hint: texts.requests({ count: client.requests }),
+      children,
+    };
   }
 
   /**
@@ -180,7 +196,7 @@ export class Tree {
     return html`<ul
       role="tree"
       tabindex="0"
-      aria-label="Rooms, clients and requests"
+      aria-label=${steerTexts(this.#language.tag).tree.name}
       aria-activedescendant=${this.selected ? `row-${this.selected.id}` : nothing}
       ?hidden=${!this.selected}
       @keydown=${onKey}

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Tree } from '../../../../www/addons/room/steer-tree.js';
+import { ENGLISH } from '../../../../www/core/texts/languages.js';
 
 /** A client whose latest request has this number. */
 const client = (id, last) => ({
@@ -20,7 +21,7 @@ const ids = (tree) => tree.rows.map(({ id }) => id).join(' ');
 const press = (tree, ...keys) => keys.map((key) => (tree.press(key), tree.update(ROOMS), tree.selected.id));
 
 function openTree() {
-  const tree = new Tree();
+  const tree = new Tree(ENGLISH);
   tree.update(ROOMS);
   return tree;
 }
@@ -66,7 +67,7 @@ test('the selected request stays when newer ones and other rooms arrive, until t
 
 test('a run that has left the screen has its own clients, after those on screen', () => {
   const run = { name: 'part-1', title: 'One write', clients: [client('c1', 1)] };
-  const tree = new Tree();
+  const tree = new Tree(ENGLISH);
   tree.find('c1k1');
   tree.select('AAAA-part-1-c1-1');
   tree.update([{ ...room('AAAA', client('c1', 1)), otherRuns: [run] }]);
