@@ -345,6 +345,8 @@ test('a phone whose WebSocket is blocked says so, in its language', async ({ pag
   await expect(banner(page)).toContainText('something is blocking its live connection');
   await page.getByRole('combobox', { name: 'Language' }).selectOption({ label: 'Deutsch' });
   await expect(banner(page)).toContainText('etwas blockiert seine Live-Verbindung');
+  await page.getByRole('combobox', { name: 'Sprache' }).selectOption('zh-Hans');
+  await expect(banner(page)).toContainText('实时连接（WebSocket）被拦截了');
   isBlocked = false;
   await expect(banner(page)).toBeEmpty();
 });

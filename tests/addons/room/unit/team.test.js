@@ -9,6 +9,7 @@ import { useTranslation } from '../../../../www/core/texts/catalogs.js';
 import { Playground } from '../../../../www/test/packages.js';
 
 await useTranslation('de');
+await useTranslation('zh-Hans');
 
 function markupOf(part) {
   if (Array.isArray(part)) return part.map(markupOf).join('');
@@ -70,6 +71,7 @@ test('a resolved round shows the split, what Raft does, and the rule with its va
   for (const text of [phone, screen])
     assert.match(text, /n2 refuses n3, whose log is less up to date\..*§5\.4 \(lastLogTerm 0 , lastLogIndex 0 \)/);
   for (const text of said(connection, 'de')) assert.match(text, /n2 lehnt n3 ab.*Abbildung 2/);
+  for (const text of said(connection, 'zh-Hans')) assert.match(text, /n2 拒绝.*图 2，§5\.2，§5\.4/);
 });
 
 test('an accepted entry and a commit have their rules', () => {
