@@ -10,7 +10,7 @@ import { offerForBlockedChange } from '../views/lab/model/blocked-change.js';
 import { sizesBeside, spareLeaders } from '../views/lab/model/compared-sizes.js';
 import { counterpartStep } from '../views/lab/model/counterparts.js';
 import { handOverToClock } from '../views/lab/model/hand-over.js';
-import { cutToLength } from '../views/lab/model/text-length.js';
+import { cutToLength } from '../core/model/text-length.js';
 import { pictureOf } from '../views/lab/model/picture.js';
 import { addServer, removeServer } from '../views/lab/model/resize-cluster.js';
 import * as summaries from '../views/lab/model/summaries.js';

@@ -5,8 +5,7 @@ import { beforeEach, test } from 'node:test';
 import { readPreference, savePreference } from '../core/widgets/preferences.js';
 import { Drafts } from '../teaching/lecture/drafts.js';
 import { findUnmarkedQuestion } from '../teaching/lecture/lecture-file.js';
-import { copyQuestion } from '../teaching/lecture/question-editor.js';
-import { texts } from '../teaching/lecture/texts/en/editor.js';
+import { copyQuestion, exampleQuestion } from '../teaching/lecture/question-editor.js';
 import { useStorage } from './fake-storage.js';
 import { wasm } from './packages.js';
 
@@ -19,7 +18,7 @@ beforeEach(() => void useStorage({ 'raft-playground.lecture': file('Mine') }));
 
 test('a new question has no correct choice, and survives a reload', async () => {
   const drafts = await open();
-  drafts.edit(() => (drafts.current.part[1].question = [copyQuestion(texts.example)]));
+  drafts.edit(() => (drafts.current.part[1].question = [copyQuestion(exampleQuestion('en'))]));
   assert.deepEqual(findUnmarkedQuestion((await open()).current), { part: 1, question: 0 });
 });
 

@@ -6,7 +6,7 @@ import { ENGLISH } from '../core/texts/languages.js';
 
 /** The reasons as lines, with a star before that for the most common mistake. */
 const linesOf = (question, votes = [], maxLetters = undefined) =>
-  reasonsOf(question, votes, ENGLISH.translate, maxLetters).map(({ text, letters, isCommonMistake }) =>
+  reasonsOf(question, votes, ENGLISH, maxLetters).map(({ text, letters, isCommonMistake }) =>
     [isCommonMistake && '*', letters && `${letters}:`, text].filter(Boolean).join(' '),
   );
 

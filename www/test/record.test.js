@@ -17,8 +17,8 @@ const words = recorderTexts('en');
 const newSession = () => new Session(wasm, {});
 
 /** A step that ends in `!` holds time. */
-async function record(steps, servers = 5, language = words) {
-  const draft = new Draft(newSession(), language, (text) => text);
+async function record(steps, servers = 5, tag = 'en') {
+  const draft = new Draft(newSession(), { tag, translate: (text) => text });
   await draft.open(newStory(servers));
   for (const step of steps)
     assert.equal(await draft.add({ step: step.replace('!', ''), isHeld: step.endsWith('!') }), undefined, step);
@@ -99,7 +99,7 @@ test('whatever the buttons offer can be recorded, in both languages', async () =
     ['en', 7],
     ['de', 4],
   ]) {
-    const draft = await record([], servers, recorderTexts(tag));
+    const draft = await record([], servers, tag);
     for (let turn = 0, seed = servers; turn < 6; turn += 1) {
       const { view } = draft.played.at(-1);
       const steps = [...offerActions(view, words).flatMap(({ step }) => step ?? [])];
@@ -271,17 +271,24 @@ test('a caption names the direction of a link, and all sides of a partition', as
 });
 
 test('a change of language outdates no caption', async () => {
-  const draft = await record(['crash n2'], 3, recorderTexts('de'));
+  const draft = await record(['crash n2'], 3, 'de');
   draft.setCaption('Meiner.');
   const other = await record([]);
   await other.open(draft.story);
   assert.deepEqual([other.captionOf(1), other.isOutdated(1)], ['Meiner.', false]);
 });
 
+test('a story gets its captions in the language of its author, with the punctuation of that language', async () => {
+  const draft = await record(['crash n1'], 5, 'zh-Hans');
+  assert.doesNotMatch(draft.captionOf(1), /。 /);
+  assert.ok(draft.text.includes(`say "${draft.captionOf(1)}"`));
+  assert.equal(draft.played[1].english, 'The leader n1 crashes. n5 wins term 2.');
+});
+
 test('rewording the prewritten captions outdates no caption', async (context) => {
   const draft = await record(['crash n1']);
   draft.setCaption('Mine.');
-  context.mock.method(words.outcomes, 'wins', (id) => `${id} takes over.`);
+  context.mock.method(words.outcomes, 'wins', ({ node }) => `${node} takes over.`);
   const later = await record([]);
   await later.open(JSON.parse(JSON.stringify(draft.story)));
   assert.match(later.played[1].caption, /takes over/);

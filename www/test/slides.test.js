@@ -12,7 +12,7 @@ import { wasm } from './packages.js';
 
 const readStory = (name) => readFileSync(new URL(`../scenarios/${name}.toml`, import.meta.url), 'utf8');
 const storyPart = (scenario, changes = {}) => ({ scenario, skip: [], say: {}, note: {}, ...changes });
-const slidePart = (text, more = {}) => ({ ...newSlide(), slide: { text, note: '', ...more } });
+const slidePart = (text, more = {}) => ({ ...newSlide('en'), slide: { text, note: '', ...more } });
 const write = (...part) => writeLecture({ title: 'T', subtitle: '', end: '', part });
 const load = (...parts) => loadLecture(write(...parts), wasm, async (name) => readStory(name));
 
@@ -24,7 +24,7 @@ test('a lecture gets the oldest format that it needs', () => {
     write({ ...story, skip_questions: ['4'] }),
     `format = 1\n${head}skip_questions = [4]\nsay.1 = "Hello."\n`,
   );
-  assert.match(write(story, newSlide()), /^format = 2\n/);
+  assert.match(write(story, newSlide('en')), /^format = 2\n/);
   assert.match(write(story, slidePart('', { diagram: 'roles' })), /^format = 3\n/);
   assert.match(write(story, slidePart('', { answer: 'Yes.' })), /^format = 3\n/);
 });

@@ -61,7 +61,7 @@ for (const { name, text } of shippedScenarios.filter((scenario) => /^ask /m.test
       for (const quiz of [right, wrong]) quiz.check();
       assert.match(right.feedback(ENGLISH), /^Right\. \S/);
       assert.match(wrong.feedback(ENGLISH), /^Not quite\. \S/);
-      assert.equal(reasonsOf(question, [], ENGLISH.translate).length, question.kind === 'yes-no' ? 1 : 2);
+      assert.equal(reasonsOf(question, [], ENGLISH).length, question.kind === 'yes-no' ? 1 : 2);
       for (const at of question.choices.keys()) assert.doesNotMatch(reasonFor(question, at, ENGLISH.translate), /`/);
     }
   });

@@ -17,6 +17,14 @@ export const joinSentences = (sentences, tag) => joinWith(sentences, nameTexts(t
 export const joinItems = (items, tag) => joinWith(items, nameTexts(tag).join.items);
 
 /**
+ * `n1, n2, n3`. Chinese has a special comma for things of one kind.
+ *
+ * @param {string[]} names
+ * @param {string} tag of a language
+ */
+export const joinNames = (names, tag) => joinWith(names, nameTexts(tag).join.names);
+
+/**
  * @param {string[]} texts
  * @param {(values: { first: string, second: string }) => string} joinTwo
  */

@@ -244,7 +244,7 @@ export class Views {
       loadLateStyles(),
     ]);
     await this.#show('stage');
-    const file = text ?? (name ? await fetchLecture(name) : undefined);
+    const file = text ?? (name ? await fetchLecture(name, this.#app.language.tag) : undefined);
     if (isNewerLecture(file, this.#app.session.wasm))
       return this.#refuse(fileTexts(this.#app.language.tag).newer.lecture);
     this.#frontPage?.close();

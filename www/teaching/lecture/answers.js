@@ -1,11 +1,14 @@
 // Makes answers of "Why?" short enough for the audience to read.
 
+import { joinNames, joinSentences } from '../../core/model/punctuation.js';
+import { lengthOf } from '../../core/model/text-length.js';
 import { translateClaim } from '../../views/why/claim-words.js';
 import { lectureTexts } from './texts/lecture.js';
 
 /** @typedef {import('../../core/model/types.js').AnswerClaim} AnswerClaim */
 /** @typedef {import('../../core/texts/languages.js').Language} Language */
 
+/** As `lengthOf` counts them, so a Chinese character is two. */
 export const MAX_LETTERS = 300;
 
 /** The claims that say whether an entry is safe. */
@@ -50,7 +53,7 @@ export function entryLines({ claims, details_from: detailsFrom }, language) {
   const shown = new Set(verdicts);
   let letters = 0;
   for (const line of byPriority) {
-    letters += line.text.length;
+    letters += lengthOf(line.text);
     if (letters > MAX_LETTERS) break;
     shown.add(line);
   }
@@ -66,7 +69,7 @@ export function entryLines({ claims, details_from: detailsFrom }, language) {
  */
 export function electionLines(claims, { tag, translate }) {
   const say = (/** @type {AnswerClaim} */ claim) => translate(claim.text, [claim]);
-  const texts = lectureTexts(tag);
+  const words = lectureTexts(tag).questions;
 
   const lines = [];
   for (const [at, claim] of claims.entries()) {
@@ -74,17 +77,18 @@ export function electionLines(claims, { tag, translate }) {
     const { node, slow } = claim.values;
     const wins = ELECTION_VERDICTS[claim.kind] && !slow;
     const reason = firstReason(claim, claims[at + 1]);
-    const sentences = [`${node}: ${texts.questions[wins ? 'yes' : 'no']}.`, ...(reason ? [say(reason)] : [])];
+    const sentences = [words.wouldWin({ node: String(node), wins }), ...(reason ? [say(reason)] : [])];
 
     const aboutNode = claims.filter(({ values }) => values.node === node);
     const otherRefusers = aboutNode
       .filter((other) => other !== reason && other.kind === 'would-refuse')
       .map(({ values }) => String(values.who));
-    if (otherRefusers.length > 0) sentences.push(texts.alsoRefuse(otherRefusers));
+    const count = otherRefusers.length;
+    if (count > 0) sentences.push(words.alsoRefuse({ nodes: joinNames(otherRefusers, tag), count }));
 
     const rival = aboutNode.find(({ kind }) => kind === 'would-be-beaten');
     if (rival && rival !== reason) sentences.push(say(rival));
-    lines.push(sentences.join(' '));
+    lines.push(joinSentences(sentences, tag));
   }
 
   const caveats = claims.filter(({ kind }) => kind === 'entries-under-way' || OBSTACLES.includes(kind));

@@ -23,10 +23,11 @@ import { fetchStories, isNewerLecture } from './load-lecture.js';
  *
  * @param {string} text
  * @param {Wasm} wasm
+ * @param {string} tag of the language for an error
  * @returns {Promise<LectureFile>}
  */
-export async function readForEditing(text, wasm) {
-  return wasm.prepare_lecture(text, await fetchStories(wasm.read_lecture(text))).file;
+export async function readForEditing(text, wasm, tag) {
+  return wasm.prepare_lecture(text, await fetchStories(wasm.read_lecture(text), tag)).file;
 }
 
 /** @returns {(DraftState & { text: string }) | null} `text` is the lecture file that was stored along with it */
@@ -78,8 +79,9 @@ export class Drafts {
   /**
    * @param {string} example the lecture file to begin with if none is stored
    * @param {Wasm} wasm
+   * @param {string} [tag] of the language for an error
    */
-  static async open(example, wasm) {
+  static async open(example, wasm, tag = 'en') {
     const text = readPreference('lecture') ?? '';
     const isLocked = isNewerPreference('lecture') || isNewerPreference('lecture-drafts') || isNewerLecture(text, wasm);
     const stored = isLocked ? null : readStoredState();
@@ -87,7 +89,7 @@ export class Drafts {
     if (stored?.text === text) return new Drafts(stored, isLocked);
 
     const isEdited = isReadable(text, wasm);
-    const current = await readForEditing(isEdited ? text : example, wasm);
+    const current = await readForEditing(isEdited ? text : example, wasm, tag);
     return new Drafts({ current, isEdited, previous: stored?.previous }, isLocked);
   }
 

@@ -8,7 +8,6 @@ import { fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { errorMessage } from '../../core/model/errors.js';
 import { LECTURES } from '../../core/model/lectures.js';
-import { texts as words } from './texts/en/editor.js';
 import { copyText } from '../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
 import { icon } from '../../core/widgets/icons.js';
@@ -18,10 +17,11 @@ import { saveFile } from '../../core/widgets/save-file.js';
 import { Drafts, readForEditing } from './drafts.js';
 import { MAX_PARTS, findUnmarkedQuestion, writeLecture } from './lecture-file.js';
 import { fetchStories } from './load-lecture.js';
-import { partDetails, valueOf } from './part-editor.js';
+import { partDetails, titleOf, valueOf } from './part-editor.js';
 import { fetchLecture } from './present.js';
 import { fetchLessons, focusChoices } from './question-editor.js';
 import { newSlide } from './slide-editor.js';
+import { editorTexts } from './texts/editor.js';
 import { tellRun } from './told-run.js';
 
 /** @typedef {import('../../core/session/app.js').App} App */
@@ -54,6 +54,8 @@ function readStory(text, app) {
 
 class LectureEditor {
   #app;
+  #language;
+  #words;
   #body;
   #stories;
   #lessons;
@@ -74,6 +76,8 @@ class LectureEditor {
   constructor(app, body, drafts, { stories, lessons, openFile }) {
     this.#openFile = openFile;
     this.#app = app;
+    this.#language = app.language;
+    this.#words = editorTexts(app.language.tag);
     this.#body = body;
     this.#stories = stories;
     this.#lessons = lessons;
@@ -87,7 +91,7 @@ class LectureEditor {
 
   /** @param {LectureFile} lecture */
   async #fetchParts(lecture) {
-    const stories = await fetchStories(lecture);
+    const stories = await fetchStories(lecture, this.#language.tag);
     return stories.map((text) => (text === '' ? NO_STORY : readStory(text, this.#app)));
   }
 
@@ -126,18 +130,19 @@ class LectureEditor {
   /** @param {Pick<Part, 'scenario' | 'text'>} story */
   async add(story) {
     const { length } = this.#lecture.part;
-    if (length >= MAX_PARTS) return this.#tell(words.full(MAX_PARTS));
+    if (length >= MAX_PARTS) return this.#tell(this.#words.full({ max: MAX_PARTS }));
     this.#change(() => this.#lecture.part.push({ ...story, skip: [], say: {}, note: {} }));
     this.#parts = await this.#fetchParts(this.#lecture);
-    this.#tell(words.added(this.#parts[length].title, length + 1));
+    const title = this.#language.translate(this.#parts[length].title);
+    this.#tell(this.#words.added({ title, part: length + 1 }));
     this.#body.querySelectorAll('details')[length].scrollIntoView({ block: 'center' });
   }
 
   /** @param {number} at its place among the parts */
   #addSlide(at) {
-    if (this.#lecture.part.length >= MAX_PARTS) return this.#tell(words.full(MAX_PARTS));
+    if (this.#lecture.part.length >= MAX_PARTS) return this.#tell(this.#words.full({ max: MAX_PARTS }));
     this.#change(() => {
-      this.#lecture.part.splice(at, 0, newSlide());
+      this.#lecture.part.splice(at, 0, newSlide(this.#language.tag));
       this.#parts.splice(at, 0, NO_STORY);
     });
     const title = this.#expandPart(at).querySelector('input');
@@ -155,8 +160,8 @@ class LectureEditor {
   async #addCurrent() {
     try {
       const wasm = await loadWasm();
-      const text = await this.#app.player.readNow((session) => tellRun(wasm, session));
-      if (text === undefined) this.#tell(words.emptyRun);
+      const text = await this.#app.player.readNow((session) => tellRun(wasm, session, this.#language.tag));
+      if (text === undefined) this.#tell(this.#words.emptyRun);
       else await this.add({ text });
     } catch (error) {
       this.#tell(errorMessage(error));
@@ -177,10 +182,10 @@ class LectureEditor {
   #runIfComplete(action) {
     const unmarked = findUnmarkedQuestion(this.#lecture);
     if (this.#lecture.part.length === 0) {
-      this.#tell(words.needsPart);
+      this.#tell(this.#words.needsPart);
       /** @type {HTMLElement} */ (this.#body.querySelector('[name=story]')).focus();
     } else if (unmarked) {
-      this.#tell(words.needsRightChoice(unmarked.part + 1, unmarked.question + 1));
+      this.#tell(this.#words.needsRightChoice({ part: unmarked.part + 1, question: unmarked.question + 1 }));
       focusChoices(this.#expandPart(unmarked.part), unmarked.question);
     } else {
       action();
@@ -191,7 +196,11 @@ class LectureEditor {
     const url = pageUrl();
     url.searchParams.set('view', 'stage');
     try {
-      this.#result = await copyText(`${url.href}${await encodeLink(this.#text)}`, null);
+      this.#result = await copyText(
+        `${url.href}${await encodeLink(this.#text, this.#language.tag)}`,
+        null,
+        this.#words.copying,
+      );
     } catch (error) {
       this.#result = errorMessage(error);
     }
@@ -213,7 +222,7 @@ class LectureEditor {
       (story, at) => this.#partTemplate(part[at], story, at),
     );
     render(
-      html`${this.#drafts.isLocked ? html`<p class="error" role="alert">${words.locked}</p>` : nothing}
+      html`${this.#drafts.isLocked ? html`<p class="error" role="alert">${this.#words.locked}</p>` : nothing}
         <div class="lecture-fields">
           ${this.#startOverForm()}
           <div class="lecture-texts">
@@ -222,7 +231,7 @@ class LectureEditor {
           <ol class="lecture-parts">
             ${rows}
           </ol>
-          ${part.length === 0 ? html`<p class="muted">${words.noParts}</p>` : nothing} ${this.#addPartForm()}
+          ${part.length === 0 ? html`<p class="muted">${this.#words.noParts}</p>` : nothing} ${this.#addPartForm()}
           ${this.#addSlideForm()}
         </div>
         ${this.#actionBar()}`,
@@ -233,11 +242,13 @@ class LectureEditor {
   /** @param {'title' | 'subtitle' | 'end'} name */
   #textField(name) {
     const change = (/** @type {Event} */ event) => this.#change(() => (this.#lecture[name] = valueOf(event)));
-    return html`<label>${words[name]} <input .value=${this.#lecture[name]} @change=${change} /></label>`;
+    const text = this.#language.translate(this.#lecture[name]);
+    return html`<label>${this.#words[name]} <input .value=${text} @change=${change} /></label>`;
   }
 
   /** Adds a shipped story, or the run on screen, as a new part. */
   #addPartForm() {
+    const { translate } = this.#language;
     const addChosenStory = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const scenario = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('story'));
@@ -245,13 +256,13 @@ class LectureEditor {
     };
     return html`<form class="row" @submit=${addChosenStory}>
       <label
-        >${words.addStory}
+        >${this.#words.addStory}
         <select name="story">
-          ${this.#stories.map((story) => html`<option value=${story.name}>${story.title}</option>`)}
+          ${this.#stories.map(({ name, title }) => html`<option value=${name}>${translate(title)}</option>`)}
         </select></label
       >
-      <button type="submit">${words.add}</button>
-      <button type="button" @click=${() => this.#addCurrent()}>${words.addCurrent}</button>
+      <button type="submit">${this.#words.add}</button>
+      <button type="button" @click=${() => this.#addCurrent()}>${this.#words.addCurrent}</button>
     </form>`;
   }
 
@@ -264,17 +275,19 @@ class LectureEditor {
       form.reset();
       this.#addSlide(before ? Number(before) : part.length);
     };
-    const option = (/** @type {Story} */ story, /** @type {number} */ at) =>
-      html`<option value=${at}>${words.slideBefore(at + 1, part[at].title || story.title)}</option>`;
+    const option = (/** @type {Story} */ story, /** @type {number} */ at) => {
+      const title = titleOf(part[at], story, this.#language);
+      return html`<option value=${at}>${this.#words.slideBefore({ part: at + 1, title })}</option>`;
+    };
     return html`<form class="row" @submit=${addAtChosenPlace}>
       <label
-        >${words.addSlide}
+        >${this.#words.addSlide}
         <select name="before">
-          <option value="">${words.slideAtEnd}</option>
+          <option value="">${this.#words.slideAtEnd}</option>
           ${this.#parts.map(option)}
         </select></label
       >
-      <button type="submit">${words.addTheSlide}</button>
+      <button type="submit">${this.#words.addTheSlide}</button>
     </form>`;
   }
 
@@ -284,16 +297,16 @@ class LectureEditor {
     const save = () => this.#runIfComplete(() => saveFile('lecture.toml', this.#text));
     const copyLink = () => this.#runIfComplete(() => this.#copyLink());
     const storageNote = this.#drafts.hasFailedToStore
-      ? html`<p class="error" role="alert">${words.notStored}</p>`
-      : html`<p class="muted">${words.onlyInBrowser}</p>`;
+      ? html`<p class="error" role="alert">${this.#words.notStored}</p>`
+      : html`<p class="muted">${this.#words.onlyInBrowser}</p>`;
     // Messages come first, so that no button moves when one appears.
     return html`<div class="lecture-actions">
       ${storageNote}
       <p role="status">${withCode(this.#result)}</p>
       <div class="row">
-        <button type="button" class="primary" @click=${start}>${words.start}</button>
-        <button type="button" @click=${save}>${words.save}</button>
-        <button type="button" @click=${copyLink}>${words.copyLink}</button>
+        <button type="button" class="primary" @click=${start}>${this.#words.start}</button>
+        <button type="button" @click=${save}>${this.#words.save}</button>
+        <button type="button" @click=${copyLink}>${this.#words.copyLink}</button>
       </div>
     </div>`;
   }
@@ -301,28 +314,37 @@ class LectureEditor {
   /** The controls that replace the whole lecture. */
   #startOverForm() {
     const { wasm } = this.#app.session;
+    const { tag, translate } = this.#language;
     const { previous } = this.#drafts;
     const openFile = this.#openFile === this.#text ? undefined : this.#openFile;
     const startOver = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       const name = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('lecture'));
-      if (name === '') this.#switchTo(() => ({ ...words.blankTexts, part: [] }));
-      else this.#switchTo(async () => readForEditing(await fetchLecture(name), wasm));
+      if (name === '') this.#switchTo(() => ({ ...this.#words.blankLecture, subtitle: '', part: [] }));
+      else this.#switchTo(async () => readForEditing(await fetchLecture(name, tag), wasm, tag));
     };
     const button = (/** @type {string} */ label, /** @type {LectureSource} */ source) =>
       html`<button type="button" @click=${() => this.#switchTo(source)}>${label}</button>`;
+    const copies = Object.entries(LECTURES).map(
+      ([name, title]) => html`<option value=${name}>${this.#words.copyOf({ title: translate(title) })}</option>`,
+    );
     return html`<form class="row lecture-sources" @submit=${startOver}>
       <label
-        >${words.newLecture}
+        >${this.#words.newLecture}
         <select name="lecture">
-          <option value="">${words.blank}</option>
-          ${Object.entries(LECTURES).map(([name, title]) => html`<option value=${name}>${words.copyOf(title)}</option>`)}
+          <option value="">${this.#words.blank}</option>
+          ${copies}
         </select></label
       >
-      <button type="submit">${words.create}</button>
-      ${openFile ? button(words.editOpenFile, () => readForEditing(openFile, wasm)) : nothing}
-      ${previous ? button(words.backTo(previous.title), () => previous) : nothing}
+      <button type="submit">${this.#words.create}</button>
+      ${openFile ? button(this.#words.editOpenFile, () => readForEditing(openFile, wasm, tag)) : nothing}
+      ${previous ? button(this.#words.backTo({ title: this.#nameOf(previous) }), () => previous) : nothing}
     </form>`;
+  }
+
+  /** @param {LectureFile} lecture */
+  #nameOf({ title }) {
+    return title ? this.#language.translate(title) : this.#words.untitled;
   }
 
   /** @param {LectureSource} source */
@@ -335,14 +357,15 @@ class LectureEditor {
       // The second click of a double click finds the switch already made.
       if (lecture === replaced) return;
       const discarded = this.#drafts.discardedBy(lecture);
-      if (discarded && !confirm(words.confirmDiscard(discarded.title, replaced.title))) return;
+      const title = this.#nameOf(replaced);
+      if (discarded && !confirm(this.#words.confirmDiscard({ older: this.#nameOf(discarded), newer: title }))) return;
 
       this.#drafts.switchTo(lecture);
       this.#parts = parts;
-      this.#tell(this.#drafts.previous === replaced ? words.setAside(replaced.title) : '');
+      this.#tell(this.#drafts.previous === replaced ? this.#words.setAside({ title }) : '');
       /** @type {HTMLElement} */ (this.#body.querySelector('.lecture-texts input')).focus();
     } catch (error) {
-      this.#tell(words.cannotLoad(errorMessage(error)));
+      this.#tell(this.#words.cannotLoad({ reason: errorMessage(error) }));
     }
   }
 
@@ -352,7 +375,7 @@ class LectureEditor {
    * @param {number} at
    */
   #partTemplate(part, story, at) {
-    const title = part.title || story.title;
+    const title = titleOf(part, story, this.#language);
     const button = (
       /** @type {'higher' | 'lower' | 'close'} */ shape,
       /** @type {string} */ label,
@@ -362,7 +385,7 @@ class LectureEditor {
       html`<button
         type="button"
         class="icon-button ${shape}"
-        aria-label="${label}: ${title}"
+        aria-label=${this.#words.actionOnPart({ action: label, title })}
         title=${label}
         ?disabled=${!isPossible}
         @click=${run}
@@ -374,10 +397,10 @@ class LectureEditor {
         for (const list of [this.#lecture.part, this.#parts]) list.splice(at, 1);
       });
     return html`<li>
-      ${partDetails(part, story, this.#lessons, (edit) => this.#change(edit))}
-      ${button('lower', words.up, () => this.#move(at, at - 1), { isPossible: at > 0 })}
-      ${button('higher', words.down, () => this.#move(at, at + 1), { isPossible: at + 1 < this.#parts.length })}
-      ${button('close', words.remove, remove)}
+      ${partDetails(part, story, this.#lessons, (edit) => this.#change(edit), this.#language)}
+      ${button('lower', this.#words.up, () => this.#move(at, at - 1), { isPossible: at > 0 })}
+      ${button('higher', this.#words.down, () => this.#move(at, at + 1), { isPossible: at + 1 < this.#parts.length })}
+      ${button('close', this.#words.remove, remove)}
     </li>`;
   }
 }
@@ -390,15 +413,16 @@ class LectureEditor {
  * @param {string} [files.openFile] the lecture that the page has open, which the dialog offers to edit
  */
 export async function openLectureEditor(host, app, { story, openFile }) {
+  const { tag } = app.language;
   const [response, example, lessons] = await Promise.all([
-    fetchShipped('index.json'),
-    fetchLecture(FIRST_LECTURE),
-    fetchLessons(),
+    fetchShipped('index.json', tag),
+    fetchLecture(FIRST_LECTURE, tag),
+    fetchLessons(tag),
   ]);
   /** @type {ListedScenario[]} */
   const all = await response.json();
-  const drafts = await Drafts.open(example, app.session.wasm);
-  const body = openDialog(host, words.edit, 'lecture');
+  const drafts = await Drafts.open(example, app.session.wasm, tag);
+  const body = openDialog(host, editorTexts(tag).edit, 'lecture');
   const stories = all.filter(({ scenes = 0 }) => scenes > 0);
   const editor = new LectureEditor(app, body, drafts, { stories, lessons, openFile });
   await editor.open();

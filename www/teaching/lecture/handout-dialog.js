@@ -2,7 +2,7 @@
 
 import { html, render } from 'lit-html';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
-import { handoutTexts } from './texts/handout.js';
+import { lectureTexts } from './texts/lecture.js';
 
 /**
  * @param {HTMLElement} host
@@ -10,9 +10,8 @@ import { handoutTexts } from './texts/handout.js';
  * @param {string} tag of a language
  */
 export function openHandoutDialog(host, handout, tag) {
-  const words = handoutTexts(tag);
+  const words = lectureTexts(tag).handout;
   const body = openDialog(host, words.title, 'handout');
-  body.lang = tag;
   let isWaiting = false;
 
   const submit = async (/** @type {SubmitEvent} */ event) => {

@@ -8,7 +8,6 @@ import { arrangeRows, groupBlocks } from './handout-rows.js';
 import { withInlineCode } from './inline-code.js';
 import { answerTemplate, choicesTemplate, pollOf, questionText } from './poll.js';
 import { slideTemplate } from './slide.js';
-import { handoutTexts } from './texts/handout.js';
 import { lectureTexts } from './texts/lecture.js';
 
 /** @import { PollQuestion as Question } from '../../core/model/types.js' */
@@ -31,8 +30,8 @@ const label = (text) => html`<p class="handout-label">${text}</p>`;
  */
 export function handoutTemplate({ title, subtitle, end, parts }, stories, edition) {
   const { tag, translate } = edition.language;
-  const words = handoutTexts(tag);
-  const contents = words.contents(edition);
+  const words = lectureTexts(tag).handout;
+  const contents = contentsOf(edition);
   const isComplete = parts.every((part, at) => part.slide || stories[at]);
   const blocks = parts.flatMap((part, at) => [
     ...(part.slide ? [slideBlock(part, at + 1, edition)] : storyBlocks(part, at + 1, stories[at], edition)),
@@ -54,6 +53,17 @@ export function handoutTemplate({ title, subtitle, end, parts }, stories, editio
       ${contents ? label(contents) : nothing} ${isComplete ? nothing : html`<p class="error">${words.incomplete}</p>`}
     </header>
     ${legendTemplate(stories)} ${groups.map(groupTemplate)}`;
+}
+
+/**
+ * What this handout has in addition to the one for the class.
+ *
+ * @param {Edition} edition
+ */
+function contentsOf({ hasAnswers, hasNotes, language }) {
+  const words = lectureTexts(language.tag).handout;
+  if (hasAnswers) return hasNotes ? words.withAnswersAndNotes : words.withAnswers;
+  return hasNotes ? words.withNotes : '';
 }
 
 /** @param {Block} block */
@@ -87,10 +97,10 @@ function legendTemplate(stories) {
  */
 function slideBlock({ title, slide: lines = [], diagram, note, answer }, number, edition) {
   const { language } = edition;
-  const words = handoutTexts(language.tag);
+  const words = lectureTexts(language.tag).handout;
   const slide = { title, lines, diagram: diagramHtml(diagram, language.tag) };
   const content = [
-    label(words.part(number)),
+    label(words.part({ number })),
     slideTemplate(slide, language),
     answer && edition.hasAnswers ? slideAnswerTemplate(answer, language) : nothing,
     notesTemplate(note ? [note] : [], edition),
@@ -105,7 +115,7 @@ function slideBlock({ title, slide: lines = [], diagram, note, answer }, number,
 function slideAnswerTemplate(answer, { tag, translate }) {
   const paragraphs = translate(answer).split(/\n+/);
   return html`<div class="handout-question handout-answer">
-    <h3>${handoutTexts(tag).answer}</h3>
+    <h3>${lectureTexts(tag).handout.answer}</h3>
     ${paragraphs.map((text) => html`<p>${withInlineCode(text)}</p>`)}
   </div>`;
 }
@@ -119,15 +129,15 @@ function slideAnswerTemplate(answer, { tag, translate }) {
  */
 function storyBlocks(part, number, story, edition) {
   const { tag, translate } = edition.language;
-  const words = handoutTexts(tag);
+  const words = lectureTexts(tag).handout;
   const error = story?.error ? html`<p class="error">${withInlineCode(translate(story.error))}</p>` : nothing;
   const rows = arrangeRows(story?.scenes ?? [], edition);
-  if (rows.length === 0) return [{ content: [label(words.part(number)), error], startsPart: true }];
+  if (rows.length === 0) return [{ content: [label(words.part({ number })), error], startsPart: true }];
 
   const titleRow = rows.find((row) => row.mayShowTitle);
   const headingOf = (/** @type {Row} */ row) => [
-    row === rows[0] ? label(words.part(number)) : nothing,
-    row.startsPage ? label(words.continued(number)) : nothing,
+    row === rows[0] ? label(words.part({ number })) : nothing,
+    row.startsPage ? label(words.continued({ number })) : nothing,
     row === titleRow ? html`<h2>${translate(part.title)}</h2>` : nothing,
   ];
   const ending = [error, story?.isShortened ? label(words.shortened) : nothing];
@@ -148,7 +158,7 @@ function storyBlocks(part, number, story, edition) {
  * @param {Edition} edition
  */
 function sceneTemplate({ number, caption, notes, questions, picture, pictureWithoutClues }, edition) {
-  const heading = label(handoutTexts(edition.language.tag).afterScene(number));
+  const heading = label(lectureTexts(edition.language.tag).handout.afterScene({ scene: number }));
   const asked = questions.map((question) => questionTemplate(question, edition, heading));
   return html`<figure>
       <div class="handout-picture" .innerHTML=${edition.hasAnswers ? picture : pictureWithoutClues}></div>

@@ -2,7 +2,6 @@
 
 import { html } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { texts as words } from './texts/en/editor.js';
 
 /**
  * A hidden copy of the text sets the height, because not every browser supports `field-sizing`.
@@ -19,10 +18,10 @@ function updateHiddenCopy(event) {
  * @param {string} field.label
  * @param {string} field.text
  * @param {(event: Event) => unknown} field.onChange
- * @param {string} [field.placeholder]
+ * @param {string} field.placeholder
  * @param {boolean} [field.isDisabled]
  */
-export function noteField({ label, text, onChange, placeholder = words.note, isDisabled = false }) {
+export function noteField({ label, text, onChange, placeholder, isDisabled = false }) {
   return html`<div class="note-field" data-text=${live(text)}>
     <textarea
       rows="1"

@@ -1,5 +1,7 @@
 // Chooses the reasons that the class reads with an answer: why it is right, and why the most common mistake is wrong.
 
+import { joinNames } from '../../core/model/punctuation.js';
+import { lengthOf } from '../../core/model/text-length.js';
 import { becauseOf, mostTellingChoice, reasonFor } from '../../views/story/quiz.js';
 import { MAX_LETTERS } from './answers.js';
 
@@ -68,9 +70,10 @@ function storyReasons(question, vote, translate) {
  * @param {Question} question one of the lecturer's own
  * @param {Vote | undefined} vote
  * @param {number} maxLetters how long the reasons may be together, if those of further wrong choices are added
+ * @param {string} tag of a language
  * @returns {Reason[]}
  */
-function ownReasons(question, vote, maxLetters) {
+function ownReasons(question, vote, maxLetters, tag) {
   const { choices } = question;
   const texts = [...new Set(choices.map(({ reason }) => reason))];
   if (texts.length === 1) return [{ text: texts[0] }];
@@ -78,16 +81,17 @@ function ownReasons(question, vote, maxLetters) {
   const mistake = vote && commonMistake(question, vote);
   const groups = texts.map((text) => {
     const sharing = choices.filter(({ reason }) => reason === text);
+    const letters = sharing.map(({ id }) => id);
     return {
       text,
-      letters: sharing.map(({ id }) => id).join(', '),
+      letters: joinNames(letters, tag),
       isRight: sharing.some((choice) => choice.is_right),
       isCommonMistake: mistake !== undefined && choices[mistake].reason === text,
     };
   });
   const right = groups.filter(({ isRight }) => isRight);
   const wrong = groups.filter(({ isRight }) => !isRight);
-  const allFit = texts.join('').length <= maxLetters;
+  const allFit = lengthOf(texts.join('')) <= maxLetters;
   // Without a count, the first wrong choice is as good a guess as any.
   const mostImportant = mistake === undefined ? wrong.slice(0, 1) : wrong.filter((group) => group.isCommonMistake);
   return [...right, ...(allFit ? wrong : mostImportant)];
@@ -98,13 +102,13 @@ function ownReasons(question, vote, maxLetters) {
  *
  * @param {Question} question
  * @param {Vote[]} votes the last one counts
- * @param {Language['translate']} translate
+ * @param {Language} language
  * @param {number} [maxLetters] Infinity for the reasons of all of a lecturer's own choices
  * @returns {Reason[]}
  */
-export function reasonsOf(question, votes, translate, maxLetters = MAX_LETTERS) {
+export function reasonsOf(question, votes, { tag, translate }, maxLetters = MAX_LETTERS) {
   const vote = votes.at(-1);
   const isOwn = question.after !== undefined;
-  const reasons = isOwn ? ownReasons(question, vote, maxLetters) : storyReasons(question, vote, translate);
+  const reasons = isOwn ? ownReasons(question, vote, maxLetters, tag) : storyReasons(question, vote, translate);
   return reasons.filter(({ text }) => text !== '');
 }

@@ -1,6 +1,7 @@
 // A question to the class as the projector shows it, with a room or without: its choices, each vote, and the answer.
 
 import { html, nothing } from 'lit-html';
+import { joinNames, joinSentences } from '../../core/model/punctuation.js';
 import { choiceLabel, takesOneChoice } from '../../views/story/quiz.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { withInlineCode } from './inline-code.js';
@@ -64,11 +65,10 @@ export const questionText = ({ text, labels }, { translate }) => (labels ? withI
  * @param {Question} question
  * @param {Language} [language]
  */
-export const rightNames = ({ choices }, { tag, texts } = ENGLISH) =>
-  choices
-    .filter(({ is_right: isRight }) => isRight)
-    .map(({ id }) => choiceLabel(id, texts.quiz))
-    .join(', ') || lectureTexts(tag).audience.none;
+export function rightNames({ choices }, { tag, texts } = ENGLISH) {
+  const names = choices.filter((choice) => choice.is_right).map(({ id }) => choiceLabel(id, texts.quiz));
+  return joinNames(names, tag) || lectureTexts(tag).audience.none;
+}
 
 /**
  * The choices, each with a bar for each vote.
@@ -81,12 +81,12 @@ export function choicesTemplate({ kind, choices, labels, votes, graded }, { tag,
   const most = Math.max(1, ...votes.flatMap(({ counts }) => counts));
   const bar = (/** @type {number} */ count, /** @type {number} */ vote, /** @type {string} */ tick) =>
     html`<span class=${vote + 1 < votes.length ? 'poll-vote earlier' : 'poll-vote'}>
-      ${votes.length > 1 ? html`<small>${words.votes[vote]}</small>` : nothing}
+      ${votes.length > 1 ? html`<small>${words.vote({ vote: vote + 1 })}</small>` : nothing}
       <span><i .style=${`width: ${(100 * count) / most}%`}></i></span> <b>${tick}${count}</b>
     </span>`;
   const choice = (/** @type {string} */ id, /** @type {number} */ at) => {
     const isRight = graded?.choices[at]?.is_right ?? false;
-    const name = kind === 'entries' ? words.entry(id) : choiceLabel(id, texts.quiz);
+    const name = kind === 'entries' ? words.entry({ index: id }) : choiceLabel(id, texts.quiz);
     const tick = (/** @type {number} */ vote) => (isRight && vote + 1 === votes.length ? '✓ ' : '');
     return html`<li class=${isRight ? 'right' : nothing}>
       <span class="poll-choice"><b>${name}</b> <span>${withInlineCode(labels?.[at] ?? '')}</span></span>
@@ -103,8 +103,9 @@ export function choicesTemplate({ kind, choices, labels, votes, graded }, { tag,
  * @param {Language} language
  */
 function reasonTemplate({ text, letters, isCommonMistake }, { tag }) {
-  const label = isCommonMistake ? html`<small>${lectureTexts(tag).audience.commonMistake}</small>` : nothing;
-  const choices = letters ? html`<strong>${letters}:</strong> ` : nothing;
+  const words = lectureTexts(tag).audience;
+  const label = isCommonMistake ? html`<small>${words.commonMistake}</small>` : nothing;
+  const choices = letters ? html`<strong>${words.aboutChoices({ letters })}</strong> ` : nothing;
   return html`<span class="poll-reason">${label}${choices}${withInlineCode(text)}</span>`;
 }
 
@@ -118,12 +119,15 @@ function reasonTemplate({ text, letters, isCommonMistake }, { tag }) {
  */
 export function answerTemplate(graded, votes, language, { outcome, maxLetters } = {}) {
   const words = lectureTexts(language.tag).audience;
-  const reasons = reasonsOf(graded, votes, language.translate, maxLetters);
-  const shares = votes.flatMap(({ right = 0, answered }) => (answered ? words.share(right, answered) : []));
+  const reasons = reasonsOf(graded, votes, language, maxLetters);
+  const [first, second] = votes.flatMap(({ right = 0, answered }) =>
+    answered ? words.share({ right, answered }) : [],
+  );
+  const wereRight = second ? words.wereRightTwice : words.wereRight;
   return html`<span class="poll-answer">
-    <b>${words.right} ${rightNames(graded, language)}</b> ${outcome}
+    <b>${words.right({ choices: rightNames(graded, language) })}</b> ${outcome}
     ${reasons.map((reason) => reasonTemplate(reason, language))}
-    ${shares.length > 0 ? html`<small>${words.wereRight(shares)}</small>` : nothing}
+    ${first ? html`<small>${wereRight({ first, second })}</small>` : nothing}
   </span>`;
 }
 
@@ -140,13 +144,14 @@ export function answerTemplate(graded, votes, language, { outcome, maxLetters } 
 export function pollAnswer(poll, language, { outcome, isInFigure }) {
   const { graded, votes, phase } = poll;
   const words = lectureTexts(language.tag).audience;
-  const hints = [poll.vote === 2 && words.discuss, !takesOneChoice(poll) && words.several].filter(Boolean);
+  const hints = [poll.vote === 2 ? words.discuss : [], takesOneChoice(poll) ? [] : words.several].flat();
+  const hint = joinSentences(hints, language.tag);
   return {
     title: html`${questionText(poll, language)}`,
     lines: [
       isInFigure ? [] : choicesTemplate(phase === 'open' ? { ...poll, votes: [] } : poll, language),
       graded ? answerTemplate(graded, votes, language, { outcome }) : [],
-      phase === 'open' && hints.length > 0 ? html`<span class="poll-hint">${hints.join(' ')}</span>` : [],
+      phase === 'open' && hint ? html`<span class="poll-hint">${hint}</span>` : [],
     ].flat(),
     question: graded ? 'answered' : 'open',
     coversFigure: poll.coversFigure,

@@ -4,11 +4,10 @@
 //   ?presenter=ID, ?projector=ID    joins the lecture of another window
 
 import { html, render } from 'lit-html';
-import { fetchShipped } from '../../core/session/shipped-scenarios.js';
+import { fetchScenario, fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { LECTURES } from '../../core/model/lectures.js';
 import { button } from '../../views/story/controls.js';
 import { diagramHtml } from '../diagrams/diagrams.js';
-import { handoutTexts } from './texts/handout.js';
 import { lectureTexts } from './texts/lecture.js';
 import { pageTexts } from '../../core/texts/page.js';
 import { pageUrl, replaceOptions } from '../../core/widgets/address.js';
@@ -51,8 +50,9 @@ let current;
  * The text of a shipped lecture.
  *
  * @param {string} name
+ * @param {string} tag of the language for an error
  */
-export const fetchLecture = async (name) => (await fetchShipped(`../lectures/${name}.toml`)).text();
+export const fetchLecture = async (name, tag) => (await fetchShipped(`../lectures/${name}.toml`, tag)).text();
 
 /** A window that shows a lecture without a room. */
 class LectureWindow {
@@ -149,7 +149,7 @@ class LectureWindow {
         [...stepActions(talk, tag), { label: pageTexts(tag).questions, key: '/', local: 'questions' }],
         isPage ? [] : this.#timeActions,
         windowActions({ maySteer: true, isPresenter: this.#isPresenter }, tag),
-        [{ label: handoutTexts(tag).open, local: 'handout' }],
+        [{ label: lectureTexts(tag).handout.open, local: 'handout' }],
       ]),
       forward: this.#forwardLabel(talk),
       tools: isAsked ? handsForm(poll, (...hands) => this.lecture.countHands(...hands), this.#language) : undefined,
@@ -257,7 +257,7 @@ class LectureWindow {
     const step = () => (isTitle ? this.#stage.navigation.next() : this.#stage.navigation.back());
     return html`<div class="lecture-buttons" data-for=${card}>
       <button type="button" @click=${step}>${isTitle ? start : texts.back}</button>
-      <button type="button" @click=${() => this.#openHandoutDialog()}>${handoutTexts(tag).open}</button>
+      <button type="button" @click=${() => this.#openHandoutDialog()}>${lectureTexts(tag).handout.open}</button>
       ${isTitle ? button(pageTexts(tag).editLecture, () => this.#app.show('edit-lecture')) : ''}
       <a href=${pageUrl().href}>${pageTexts(tag).home}</a>
       ${isTitle ? '' : html`<a href=${placeOf('learn')}>${learn}</a>`} ${this.#linksToOthers()}
@@ -273,7 +273,7 @@ class LectureWindow {
     return others.map(([name, title]) => {
       const url = pageUrl();
       url.searchParams.set('lecture', name);
-      return html`<a href=${url.href}>${lectureTexts(tag).other(translate(title))}</a>`;
+      return html`<a href=${url.href}>${lectureTexts(tag).other({ title: translate(title) })}</a>`;
     });
   }
 }
@@ -309,7 +309,8 @@ export async function openLecture(app, stage, page, { name, text, warning, prese
   const isPresenter = Boolean(presenter);
   // After a reload, the text of a lecture that was made here is no longer in the URL.
   const saved = isPresenter ? undefined : (text ?? stored('lecture'));
-  const file = saved === undefined ? undefined : await loadLecture(saved, app.session.wasm);
+  const file =
+    saved === undefined ? undefined : await loadLecture(saved, app.session.wasm, fetchScenario, stage.language.tag);
   if (warning) file?.warnings?.unshift(warning);
   if (saved !== undefined) stored('lecture', saved);
   if (current && file) {

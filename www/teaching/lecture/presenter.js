@@ -33,11 +33,12 @@ export function partText(
   { isPresenter = false } = {},
 ) {
   if (place !== 'part') return '';
-  if (isChanged) return lectureTexts(tag).isChanged;
+  const words = lectureTexts(tag);
+  if (isChanged) return words.isChanged;
   const showsTitle = isPresenter || !(hidden.title || slide);
-  return lectureTexts(tag)
-    .partOf(part + 1, parts.length, showsTitle ? translate(parts[part].title) : '')
-    .replace(/: $/, '');
+  const title = showsTitle ? translate(parts[part].title) : '';
+  const position = { part: part + 1, parts: parts.length };
+  return title ? words.titledPart({ ...position, title }) : words.part(position);
 }
 
 /**

@@ -6,10 +6,12 @@
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
+import { joinNames } from '../../core/model/punctuation.js';
 import { icon } from '../../core/widgets/icons.js';
 import { MAX_CHOICES, isUnmarked, letterAt } from './lecture-file.js';
-import { texts as words } from './texts/en/editor.js';
+import { editorTexts } from './texts/editor.js';
 
+/** @import { Language } from '../../core/texts/languages.js' */
 /** @typedef {import('../../core/model/types.js').LectureQuestion} LectureQuestion */
 /** @typedef {{ text: string, choices: { text: string, isRight: boolean, why: string }[] }} LessonQuestion */
 /** @typedef {{ title: string, questions: LessonQuestion[] }} Lesson */
@@ -20,17 +22,28 @@ import { texts as words } from './texts/en/editor.js';
  */
 
 /**
- * The questions of the lessons, in the language of the page. A site can lack the course.
+ * The questions of the lessons. A site can lack the course.
  *
+ * @param {string} tag of a language
  * @returns {Promise<Lesson[]>}
  */
-export function fetchLessons() {
-  const { lang } = document.documentElement;
-  const path = `../learn/${lang === 'en' ? '' : `${lang}/`}questions.json`;
+export function fetchLessons(tag) {
+  const path = `../learn/${tag === 'en' ? '' : `${tag}/`}questions.json`;
   return fetchShipped(path).then(
     (response) => response.json(),
     () => [],
   );
+}
+
+/**
+ * What a question of the lecturer's own begins as.
+ *
+ * @param {string} tag of a language
+ * @returns {LessonQuestion}
+ */
+export function exampleQuestion(tag) {
+  const { text, no, yes } = editorTexts(tag).exampleQuestion;
+  return { text, choices: [no, yes].map((choice) => ({ text: choice, isRight: false, why: '' })) };
 }
 
 /** @param {LessonQuestion['choices'][number]} choice */
@@ -94,15 +107,17 @@ const removeButton = (label, remove, isPossible = true) =>
  * @param {LectureQuestion['choices']} choices
  * @param {number} at
  * @param {Change} change
+ * @param {string} tag of a language
  */
-function choiceTemplate(choices, at, change) {
+function choiceTemplate(choices, at, change, tag) {
+  const words = editorTexts(tag);
   const choice = choices[at];
   const letter = letterAt(at);
   return html`<li>
-    <label title=${words.isRight(letter)}>
+    <label title=${words.isRight({ letter })}>
       <input
         type="checkbox"
-        aria-label=${words.isRight(letter)}
+        aria-label=${words.isRight({ letter })}
         .checked=${live(choice.is_right)}
         @change=${() => change(() => (choice.is_right = !choice.is_right))}
       />
@@ -110,19 +125,19 @@ function choiceTemplate(choices, at, change) {
     </label>
     <input
       class="choice"
-      aria-label=${words.choice(letter)}
+      aria-label=${words.choice({ letter })}
       .value=${live(choice.label)}
       @change=${onChange((value) => (choice.label = value || choice.label), change)}
     />
     <input
       class="choice-reason"
-      aria-label=${words.reason(letter)}
-      placeholder=${words.reason(letter)}
+      aria-label=${words.reason({ letter })}
+      placeholder=${words.reason({ letter })}
       .value=${live(choice.reason)}
       @change=${onChange((value) => (choice.reason = value), change)}
     />
     ${removeButton(
-      words.removeChoice(letter),
+      words.removeChoice({ letter }),
       andFocus(change, () => choices.splice(at, 1), 'fieldset', '.choice'),
       choices.length > 2,
     )}
@@ -134,19 +149,24 @@ function choiceTemplate(choices, at, change) {
  * @param {number} at
  * @param {{ id: string, sentence: string }[]} scenes
  * @param {Change} change
+ * @param {Language} language
  */
-function questionTemplate(questions, at, scenes, change) {
+function questionTemplate(questions, at, scenes, change, { tag, translate }) {
+  const words = editorTexts(tag);
   const question = questions[at];
   const { choices } = question;
-  const places = [['', words.atEnd], ...scenes.map(({ id, sentence }) => [id, words.afterScene(id, sentence)])];
+  const places = [
+    ['', words.atEnd],
+    ...scenes.map(({ id, sentence }) => [id, words.afterScene({ scene: id, sentence: translate(sentence) })]),
+  ];
   const rightLetters = choices.flatMap((choice, index) => (choice.is_right ? letterAt(index) : []));
   const addChoice = () => choices.push(copyChoice({ text: words.newChoice, isRight: false, why: '' }));
   return html`<fieldset class="lecture-question">
-    <legend>${words.question(at + 1)}</legend>
+    <legend>${words.question({ number: at + 1 })}</legend>
     <div class="row">
       <input
         class="question"
-        aria-label=${words.question(at + 1)}
+        aria-label=${words.question({ number: at + 1 })}
         .value=${live(question.text)}
         @change=${onChange((value) => (question.text = value || question.text), change)}
       />
@@ -156,10 +176,10 @@ function questionTemplate(questions, at, scenes, change) {
       )}
     </div>
     <ul>
-      ${choices.map((_, index) => choiceTemplate(choices, index, change))}
+      ${choices.map((_, index) => choiceTemplate(choices, index, change, tag))}
     </ul>
     <p class=${isUnmarked(question) ? 'error' : 'muted'} aria-live="polite">
-      ${isUnmarked(question) ? words.markRightChoice : words.rightChoices(rightLetters)}
+      ${isUnmarked(question) ? words.markRightChoice : words.rightChoices({ letters: joinNames(rightLetters, tag) })}
     </p>
     <div class="row">
       <button
@@ -181,10 +201,12 @@ function questionTemplate(questions, at, scenes, change) {
  * @param {{ id: string, sentence: string }[]} scenes
  * @param {Lesson[]} lessons
  * @param {Change} change
+ * @param {Language} language
  */
-export function questionsTemplate(part, scenes, lessons, change) {
+export function questionsTemplate(part, scenes, lessons, change, language) {
+  const words = editorTexts(language.tag);
   const questions = (part.question ??= []);
-  const offered = [words.example, ...lessons.flatMap((lesson) => lesson.questions)];
+  const offered = [exampleQuestion(language.tag), ...lessons.flatMap((lesson) => lesson.questions)];
   const add = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const chosen = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('question');
@@ -196,7 +218,7 @@ export function questionsTemplate(part, scenes, lessons, change) {
       : html`<optgroup label=${title}>
           ${own.map((question) => html`<option value=${offered.indexOf(question)}>${question.text}</option>`)}
         </optgroup>`;
-  return html`${questions.map((_, at) => questionTemplate(questions, at, scenes, change))}
+  return html`${questions.map((_, at) => questionTemplate(questions, at, scenes, change, language))}
     <form class="row lecture-question" @submit=${add}>
       <select name="question" aria-label=${words.whichQuestion}>
         <option value="0">${words.ownQuestion}</option>

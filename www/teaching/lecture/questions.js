@@ -56,7 +56,7 @@ export class Questions {
 
   /** @param {string} name */
   #load(name) {
-    const text = this.#texts.get(name) ?? fetchScenario(STORIES[name].story);
+    const text = this.#texts.get(name) ?? fetchScenario(STORIES[name].story, this.#language.tag);
     this.#texts.set(name, text);
     // After an error the next question tries again.
     text.catch(() => this.#texts.delete(name));
@@ -71,7 +71,6 @@ export class Questions {
   open(entry) {
     const words = lectureTexts(this.#language.tag).questions;
     const body = openDialog(this.#host, words.title, 'questions');
-    body.lang = this.#language.tag;
     const choose = (/** @type {string} */ name) => {
       closeDialog(body);
       this.#app.load(() => this.#ask(name, entry));

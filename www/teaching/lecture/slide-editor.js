@@ -5,9 +5,10 @@ import { live } from 'lit-html/directives/live.js';
 import { DIAGRAMS, diagramHtml } from '../diagrams/diagrams.js';
 import { diagramTexts } from '../diagrams/texts.js';
 import { noteField } from './note-field.js';
-import { texts as words } from './texts/en/editor.js';
+import { editorTexts } from './texts/editor.js';
 
 /** @import { SlideDiagram } from '../../core/model/types.js' */
+/** @import { Language } from '../../core/texts/languages.js' */
 /** @import { Part } from './lecture-file.js' */
 
 /** As in src/story/lecture/slide.rs. */
@@ -16,14 +17,23 @@ const LIMITS = { lines: 12, characters: 800 };
 /** @param {Event} event */
 const typed = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
 
-/** @returns {Part} */
-export const newSlide = () => ({
-  title: words.exampleSlide.title,
-  slide: { text: words.exampleSlide.text, note: '' },
-  skip: [],
-  say: {},
-  note: {},
-});
+/**
+ * @param {string} tag of a language
+ * @returns {Part}
+ */
+export function newSlide(tag) {
+  const { title, line, bullet } = editorTexts(tag).exampleSlide;
+  return { title, slide: { text: `${line}\n- ${bullet}`, note: '' }, skip: [], say: {}, note: {} };
+}
+
+/**
+ * The slides of the shipped lectures are translated line by line, without their bullets.
+ *
+ * @param {string} text
+ * @param {Language['translate']} translate
+ */
+const translateLines = (text, translate) =>
+  text.replace(/^(- )?(.+)$/gm, (_, bullet = '', line) => `${bullet}${translate(line)}`);
 
 /**
  * The text as the reader of the file keeps it, so that both count the same.
@@ -43,16 +53,18 @@ export function isTooLong(text) {
 }
 
 /**
- * The menu of the built-in diagrams, and a preview of the chosen one. Like the whole editor, they are in English.
+ * The menu of the built-in diagrams, and a preview of the chosen one.
  *
  * @param {SlideDiagram | undefined} chosen
  * @param {(diagram: SlideDiagram | undefined) => unknown} onChange
+ * @param {string} tag of a language
  */
-function diagramField(chosen, onChange) {
+function diagramField(chosen, onChange, tag) {
+  const words = editorTexts(tag);
   const names = /** @type {SlideDiagram[]} */ (Object.keys(DIAGRAMS));
   const choose = (/** @type {Event} */ event) => onChange(names.find((name) => name === typed(event)));
   const option = (/** @type {SlideDiagram} */ name) =>
-    html`<option value=${name} .selected=${live(name === chosen)}>${diagramTexts('en')[name].title}</option>`;
+    html`<option value=${name} .selected=${live(name === chosen)}>${diagramTexts(tag)[name].title}</option>`;
   return html`<label class="slide-diagram-choice">
       ${words.diagram}
       <select @change=${choose}>
@@ -60,25 +72,32 @@ function diagramField(chosen, onChange) {
         ${names.map(option)}
       </select>
     </label>
-    ${chosen ? html`<div .innerHTML=${diagramHtml(chosen, 'en')}></div>` : nothing}`;
+    ${chosen ? html`<div .innerHTML=${diagramHtml(chosen, tag)}></div>` : nothing}`;
 }
 
 /**
  * @param {NonNullable<Part['slide']>} slide
  * @param {import('./question-editor.js').Change} change
+ * @param {Language} language
  */
-export function slideFields(slide, change) {
+export function slideFields(slide, change, { tag, translate }) {
+  const words = editorTexts(tag);
   const changeText = (/** @type {Event} */ event) => change(() => (slide.text = tidyLines(typed(event))));
   const changeNote = (/** @type {Event} */ event) => change(() => (slide.note = typed(event).trim()));
   const changeAnswer = (/** @type {Event} */ event) => change(() => (slide.answer = typed(event).trim() || undefined));
   return html`<label class="slide-text">
       ${words.slideText}
-      <textarea rows="6" .value=${live(slide.text)} @change=${changeText}></textarea>
+      <textarea rows="6" .value=${live(translateLines(slide.text, translate))} @change=${changeText}></textarea>
     </label>
     <p class="error" aria-live="polite">${isTooLong(slide.text) ? words.slideTooLong(LIMITS) : ''}</p>
-    ${diagramField(slide.diagram, (diagram) => change(() => (slide.diagram = diagram)))}
+    ${diagramField(slide.diagram, (diagram) => change(() => (slide.diagram = diagram)), tag)}
     <p class="muted">${words.note}</p>
-    ${noteField({ label: words.note, text: slide.note, onChange: changeNote })}
+    ${noteField({ label: words.note, placeholder: words.note, text: translate(slide.note), onChange: changeNote })}
     <p class="muted">${words.slideAnswerHint}</p>
-    ${noteField({ label: words.slideAnswer, placeholder: words.slideAnswer, text: slide.answer ?? '', onChange: changeAnswer })}`;
+    ${noteField({
+      label: words.slideAnswer,
+      placeholder: words.slideAnswer,
+      text: translate(slide.answer ?? ''),
+      onChange: changeAnswer,
+    })}`;
 }

@@ -2,8 +2,10 @@
 
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { texts as words } from './texts/en/editor.js';
+import { withMarkup } from '../../core/texts/with-markup.js';
+import { editorTexts } from './texts/editor.js';
 
+/** @import { Language } from '../../core/texts/languages.js' */
 /** @import { Part } from './lecture-file.js' */
 /** @typedef {Pick<import('../../core/model/types.js').Outline, 'scenes' | 'lines'>} Script */
 
@@ -40,17 +42,17 @@ export function storyQuestions({ skip, skip_questions: removed = [] }, { scenes,
  * @param {Part} part
  * @param {StoryQuestion} question
  * @param {import('./question-editor.js').Change} change
+ * @param {Language} language
  */
-export function storyQuestionTemplate(part, { text, scene, isPossible, isAsked }, change) {
+export function storyQuestionTemplate(part, { text, scene, isPossible, isAsked }, change, { tag, translate }) {
+  const words = editorTexts(tag);
+  const label = withMarkup(words.ask, { question: html`<b>${translate(text)}</b>` });
   const others = (part.skip_questions ?? []).filter((id) => id !== scene);
   const toggle = () => change(() => (part.skip_questions = isAsked ? [...others, scene] : others));
   return html`<li class="story-question">
     <label>
       <input type="checkbox" .checked=${live(isAsked)} ?disabled=${!isPossible} @change=${toggle} />
-      <span
-        >${words.ask}
-        <b>${text}</b> ${isPossible ? nothing : html`<span class="muted">${words.needsScenes}</span>`}</span
-      >
+      <span>${label} ${isPossible ? nothing : html`<span class="muted">${words.needsScenes}</span>`}</span>
     </label>
   </li>`;
 }

@@ -8,7 +8,7 @@ import { Session } from '../../core/session/session.js';
 import { cleanText } from '../recorder/story-file.js';
 import { viewAt } from '../../views/story/seek.js';
 import { englishCaption } from '../../views/story/words.js';
-import { texts as words } from './texts/en/editor.js';
+import { editorTexts } from './texts/editor.js';
 
 /** What comes after so many scenes is one more. */
 const MAX_SCENES = 40;
@@ -29,11 +29,13 @@ const withoutAction = ({ text, wait, action }) => ({ text: text.slice(0, -action
 /**
  * @param {import('../../core/session/wasm.js').Wasm} wasm
  * @param {Session} current whose run stays as it is
+ * @param {string} [tag] of the language for its title. The captions are English, which the stage translates.
  * @returns {Promise<string | undefined>} a scenario file with a title and scenes; undefined if nothing has happened in
  *   the run
  * @throws {Error} with a sentence
  */
-export async function tellRun(wasm, current) {
+export async function tellRun(wasm, current, tag = 'en') {
+  const words = editorTexts(tag);
   const saved = current.script();
   const isChanged = current.view.timeline.undo !== undefined;
   const written = new Set(current.scenario.lines);
@@ -45,7 +47,7 @@ export async function tellRun(wasm, current) {
     const write = (/** @type {string[] | undefined} */ script = undefined) =>
       editScenario(wasm, saved, {
         ...WITHOUT_MOMENT,
-        title: title || words.myRun(session.vocabulary.title),
+        title: title || words.myRun({ protocol: session.vocabulary.title }),
         ...(script && { script: script.join('\n') }),
       });
 
@@ -72,7 +74,7 @@ export async function tellRun(wasm, current) {
     const start = lastSay < 0 ? 0 : byUser;
     if (start < 0) return write(textsOf(lines));
     /** @type {string[] | undefined} */
-    const told = session.query((core) => tellLines(core, lines, start));
+    const told = session.query((core) => tellLines(core, lines, start, words.rest));
     return write([...textsOf(lines.slice(0, start)), ...(told ?? [])]);
   } finally {
     session.close();
@@ -83,8 +85,9 @@ export async function tellRun(wasm, current) {
  * @param {import('../../core/session/wasm.js').Core} core which has played the lines
  * @param {Line[]} lines
  * @param {number} start the first line that needs a scene
+ * @param {string} rest the caption for what follows the last scene
  */
-function tellLines(core, lines, start) {
+function tellLines(core, lines, start, rest) {
   const end = core.view(undefined).steps;
   // Finds the last step before that line.
   let low = 0;
@@ -112,5 +115,5 @@ function tellLines(core, lines, start) {
     if (position > next || wait.length > 0) told.push(say, ...textsOf(lines.slice(next, position)), ...wait);
     next = position;
   }
-  return [...told, `say "${words.rest}"`, ...textsOf(lines.slice(next))];
+  return [...told, `say "${cleanText(rest)}"`, ...textsOf(lines.slice(next))];
 }

@@ -2,12 +2,16 @@
 // and after the scene, so the caption is true of the picture in which the scene ends.
 
 import { contentText } from '../../core/model/commands.js';
+import { joinSentences } from '../../core/model/punctuation.js';
 import { findLeader } from '../../core/model/selectors.js';
+import { lengthOf } from '../../core/model/text-length.js';
 import { frameOf } from '../../views/stage/frame.js';
+import { recorderTexts } from './texts.js';
 
 /** @typedef {import('../../core/model/types.js').View} View */
 /** @typedef {import('../../core/model/types.js').NodeCard} NodeCard */
-/** @typedef {import('./texts.js').Words} Words */
+/** @typedef {import('../../core/texts/messages.js').Values} Values */
+/** @typedef {ReturnType<typeof recorderTexts>} Words */
 
 /**
  * The text of a step, with its parts if it is a valid one.
@@ -16,13 +20,16 @@ import { frameOf } from '../../views/stage/frame.js';
  */
 
 /** @typedef {{ step: Step, isHeld?: boolean }} Scene a held scene ends right after its step, before any time passes */
-/** @typedef {{ kind: keyof Words['outcomes'], values: (string | number | string[])[] }} Outcome */
+/** @typedef {{ kind: keyof Words['outcomes'], values: Values }} Outcome */
 
 /** A second consequence is told only if the caption stays this short. */
 const MAX_LENGTH_WITH_TWO_CHANGES = 64;
 
-/** @type {(kind: Outcome['kind'], ...values: Outcome['values']) => Outcome} */
-const outcome = (kind, ...values) => ({ kind, values });
+/** @type {(kind: Outcome['kind'], values?: Values) => Outcome} */
+const outcome = (kind, values = {}) => ({ kind, values });
+
+/** @type {(message: string | ((values: any) => string), values: Values) => string} */
+const word = (message, values) => (typeof message === 'string' ? message : message(values));
 
 /** @param {NodeCard | undefined} card */
 const termOf = (card) => card?.node.epoch?.number ?? 0;
@@ -68,54 +75,60 @@ function sidesOf(groups, { nodes }) {
  *
  * @param {Step} step
  * @param {View} before
- * @param {Words} words
- * @returns {string[]} the label and the sentence
+ * @param {string} tag of a language
+ * @returns {{ label: string, sentence: string }}
  */
-export function describeStep(step, before, { steps }) {
+export function describeStep(step, before, tag) {
+  const { steps } = recorderTexts(tag);
   const { text, verb, arguments: args = [], link, groups } = step;
-  if (text === '') return steps.wait;
-  const asTyped = [text, `${text}.`];
+  const describe = (/** @type {keyof Words['steps']} */ kind, /** @type {Values} */ values = {}) => ({
+    label: word(steps[kind].label, values),
+    sentence: word(steps[kind].sentence, values),
+  });
+  if (text === '') return describe('wait');
+  const asTyped = describe('asTyped', { step: text });
   // The first argument is the node or the client that the step is about.
-  const [subject = '', ...details] = args;
+  const [node = '', ...details] = args;
   switch (verb) {
     case 'crash':
-      return steps.crash(subject, crashesLeader(step, before));
+      return describe(verb, { node, leads: crashesLeader(step, before) });
     case 'restart':
     case 'pause':
     case 'isolate':
-      return steps[verb](subject);
+      return describe(verb, { node });
     case 'resume':
-      return subject ? steps.resume(subject) : steps.resumeAll;
+      return describe(node ? verb : 'resumeAll', { node });
     case 'timeout': {
       const [timer] = details;
-      return timer === undefined ? steps.timeout(subject) : steps.timer(subject, timer);
+      return describe(timer === undefined ? verb : 'timer', { node, timer });
     }
     case 'partition': {
       if (!groups) return asTyped;
       const sides = sidesOf(groups, before);
-      return sides.length > 1 ? steps.partition(sides) : steps.healAll;
+      if (sides.length > 2) return describe('splitInMore', { count: sides.length });
+      const [smaller, larger] = sides;
+      return larger ? describe('splitInTwo', { smaller, larger }) : describe('healAll');
     }
     case 'heal':
     case 'cut': {
-      const isForAllLinks = subject === '' || subject === 'all';
-      if (isForAllLinks) return steps[`${verb}All`];
+      const isForAllLinks = node === '' || node === 'all';
+      if (isForAllLinks) return describe(`${verb}All`);
       if (!link) return asTyped;
-      const describe = link.is_one_way ? steps[`${verb}OneWay`] : steps[verb];
-      return describe(link.from, link.to);
+      return describe(link.is_one_way ? `${verb}OneWay` : verb, { from: link.from, to: link.to });
     }
     case 'deliver':
     case 'drop':
     case 'duplicate':
     case 'delay':
-      return link ? steps[verb](link.from, link.to) : asTyped;
+      return link ? describe(verb, { from: link.from, to: link.to }) : asTyped;
     case 'put': {
       const [key, value] = details;
-      return steps.put(`${key}=${value}`);
+      return describe(verb, { entry: `${key}=${value}` });
     }
     case 'get':
     case 'delete': {
       const [key] = details;
-      return steps[verb](key);
+      return describe(verb, { key });
     }
     default:
       return asTyped;
@@ -136,7 +149,7 @@ function findClientOutcome({ verb, arguments: [id] = [] }, before, after) {
   const { last, running, queued } = client;
   if (!last || running || queued > 0) return outcome('noAnswer');
   if (!last.ok) return outcome('notFound');
-  if (verb === 'get') return outcome('found', last.answer.replaceAll('"', ''));
+  if (verb === 'get') return outcome('found', { value: last.answer.replaceAll('"', '') });
   // The client has tried a deposed leader first, whose copy is still in the picture.
   const deposed = after.nodes.find(
     (card) =>
@@ -144,7 +157,8 @@ function findClientOutcome({ verb, arguments: [id] = [] }, before, after) {
       card.id !== client.leader &&
       card.node.slots.some(({ text, committed }) => !committed && text === last.text),
   );
-  return deposed && client.leader ? outcome('retried', deposed.id, client.leader) : outcome('committed');
+  if (deposed && client.leader) return outcome('retried', { deposed: deposed.id, leader: client.leader });
+  return outcome('committed');
 }
 
 /**
@@ -176,24 +190,24 @@ function findChanges(before, after) {
 
   if (leader) {
     const termHadLeader = before.nodes.some((old) => isLeading(old) && termOf(old) === termOf(leader));
-    if (!termHadLeader) changes.push(outcome('wins', leader.id, termOf(leader)));
+    if (!termHadLeader) changes.push(outcome('wins', { node: leader.id, term: termOf(leader) }));
   }
   const [steppedDown] = idsWhere((old, card) => isLeading(old) && card.up && !isLeading(card));
-  if (steppedDown) changes.push(outcome('stepsDown', steppedDown));
+  if (steppedDown) changes.push(outcome('stepsDown', { node: steppedDown }));
   const lostEntries = idsWhere(hasLostEntries);
-  if (lostEntries.length > 0) changes.push(outcome('loses', lostEntries));
+  if (lostEntries.length > 0) changes.push(outcome('loses', { nodes: lostEntries }));
   if (!leader) return [...changes, outcome('noLeader')];
 
   // Of several entries that are committed, the caption names only the last one, and only if it is a write.
   if (after.committed > before.committed) {
     const entry = leader.node.slots.find(({ index }) => index === after.committed);
-    if (entry?.content?.type === 'put') changes.push(outcome('commits', contentText(entry)));
+    if (entry?.content?.type === 'put') changes.push(outcome('commits', { entry: contentText(entry) }));
   }
   const caughtUp = idsWhere((old, card) => {
     const lackedCommittedEntries = old.node.last_slot < before.committed;
     return lackedCommittedEntries && card.node.last_slot === leader.node.last_slot;
   });
-  if (caughtUp.length > 0 && lostEntries.length === 0) changes.push(outcome('catchesUp', caughtUp));
+  if (caughtUp.length > 0 && lostEntries.length === 0) changes.push(outcome('catchesUp', { nodes: caughtUp }));
   return changes;
 }
 
@@ -205,10 +219,10 @@ function findChanges(before, after) {
  */
 function stateOfLeader({ id, paused }, view) {
   // An overtaken leader has lost its majority, and another node is in a later term already.
-  if (paused || view.overtaken?.includes(id)) return outcome('believes', id);
+  if (paused || view.overtaken?.includes(id)) return outcome('believes', { node: id });
   // This one has only lost its majority so far.
   const lacksMajority = frameOf(view).nodes.some((node) => node.id === id && node.isDeposed);
-  return lacksMajority ? outcome('leadsAlone', id) : outcome('stillLeads', id);
+  return outcome(lacksMajority ? 'leadsAlone' : 'stillLeads', { node: id });
 }
 
 /**
@@ -230,24 +244,26 @@ function findOutcomes({ step, isHeld }, before, after) {
   if (changes.length === 0) {
     // `findChanges` always reports a missing leader, so there is one.
     const leader = /** @type {NodeCard} */ (findLeader(after));
-    if (returning && follows(after, returning, leader.id)) return [outcome('follows', leader.id)];
+    if (returning && follows(after, returning, leader.id)) return [outcome('follows', { leader: leader.id })];
     return [stateOfLeader(leader, after)];
   }
-  const subjects = changes[0].values.flat();
+  const subjects = Object.values(changes[0].values).flat();
   const rejoins = changes[0].kind === 'catchesUp' && subjects.every((id) => id === returning);
   return rejoins ? [outcome('rejoins')] : changes.slice(0, 2);
 }
 
 /**
  * What the caption of a scene reports, in a form that depends on no wording. Stored drafts contain it, so a change to
- * this form, or to the name of an outcome, outdates their captions.
+ * this form, or to the name of an outcome or the order of its values, outdates their captions.
  *
  * @param {Scene} scene
  * @param {View} before
  * @param {View} after
  */
 export function factsOf(scene, before, after) {
-  const facts = findOutcomes(scene, before, after).map(({ kind, values }) => [kind, ...values].join(' '));
+  const facts = findOutcomes(scene, before, after).map(({ kind, values }) =>
+    [kind, ...Object.values(values)].join(' '),
+  );
   if (crashesLeader(scene.step, before)) facts.unshift('leaderCrashes');
   return facts.join('; ');
 }
@@ -258,22 +274,21 @@ export function factsOf(scene, before, after) {
  * @param {Scene} scene
  * @param {View} before the view before the step
  * @param {View} after the view in which the scene ends
- * @param {Words} words
+ * @param {string} tag of a language
  */
-export function writeCaption(scene, before, after, words) {
-  // The first element is the label of the scene's card.
-  const [, action] = describeStep(scene.step, before, words);
+export function writeCaption(scene, before, after, tag) {
+  const { outcomes } = recorderTexts(tag);
+  const action = describeStep(scene.step, before, tag).sentence;
   const [main, second] = findOutcomes(scene, before, after);
   if (!main) return action;
-  const word = (/** @type {Outcome} */ { kind, values }) => {
-    const phrase = /** @type {string | ((...values: any[]) => string)} */ (words.outcomes[kind]);
-    return typeof phrase === 'string' ? phrase : phrase(...values);
-  };
   // If the consequence is about the node that comes back, one sentence says both.
-  if (main.kind === 'follows' || main.kind === 'rejoins') return word(outcome(main.kind, action, ...main.values));
+  if (main.kind === 'follows' || main.kind === 'rejoins') {
+    const { verb, arguments: [node] = [] } = scene.step;
+    return word(outcomes[main.kind], { ...main.values, verb, node });
+  }
 
-  const caption = `${action} ${word(main)}`;
+  const caption = joinSentences([action, word(outcomes[main.kind], main.values)], tag);
   if (!second) return caption;
-  const longCaption = `${caption} ${word(second)}`;
-  return longCaption.length <= MAX_LENGTH_WITH_TWO_CHANGES ? longCaption : caption;
+  const longCaption = joinSentences([caption, word(outcomes[second.kind], second.values)], tag);
+  return lengthOf(longCaption) <= MAX_LENGTH_WITH_TWO_CHANGES ? longCaption : caption;
 }

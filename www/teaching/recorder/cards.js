@@ -77,7 +77,7 @@ function thumbnail({ nodes, cuts }) {
  *
  * @param {import('./draft.js').Draft} draft
  * @param {number} at the index of the scene
- * @param {import('./texts.js').Words} words
+ * @param {import('./captions.js').Words} words
  */
 function problemOf(draft, at, words) {
   if (draft.played[at].refusal) return words.cannotPlay;
@@ -87,14 +87,14 @@ function problemOf(draft, at, words) {
 
 /**
  * @param {import('./draft.js').Draft} draft
- * @param {import('./texts.js').Words} words
+ * @param {import('./captions.js').Words} words
  * @param {Record<'choose' | 'remove', (at: number) => unknown>} handlers
  */
 export function sceneCards(draft, words, { choose, remove }) {
   const card = (/** @type {import('./draft.js').Played} */ { label, frames, refusal }, /** @type {number} */ at) => {
     const problem = problemOf(draft, at, words);
     const question = draft.story.scenes[at].question?.text;
-    const name = words.remove(at + 1);
+    const name = words.remove({ number: at + 1 });
     return html`<li>
       <button type="button" class="card" aria-current=${at === draft.current} @click=${() => choose(at)}>
         <strong>${at + 1} ${label}</strong>
@@ -113,5 +113,5 @@ export function sceneCards(draft, words, { choose, remove }) {
     </li>`;
   };
   return html`${draft.played.map(card)}
-    <li class="next">${words.nextScene(draft.played.length + 1)}</li>`;
+    <li class="next">${words.nextScene({ number: draft.played.length + 1 })}</li>`;
 }

@@ -6,6 +6,7 @@ import { loadWasm } from '../../core/session/wasm.js';
 import { elementSnippet } from '../../core/dialogs/embed.js';
 import { readScenarioFile, titleAsName } from '../../core/dialogs/files.js';
 import { errorMessage } from '../../core/model/errors.js';
+import { joinNames } from '../../core/model/punctuation.js';
 import { choiceLabel } from '../../views/story/quiz.js';
 import { copyText } from '../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
@@ -13,11 +14,12 @@ import { pageUrl } from '../../core/widgets/address.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 import { findOffer } from './offers.js';
 import { MAX_TEXT, SERVER_COUNTS, newStory } from './story-file.js';
+import { recorderTexts } from './texts.js';
 
 /** @typedef {import('./draft.js').Draft} Draft */
 /** @typedef {import('./story-file.js').Question} Question */
 /** @typedef {import('./story-file.js').Story} Story */
-/** @typedef {import('./texts.js').Words} Words */
+/** @typedef {import('./captions.js').Words} Words */
 
 /**
  * @param {HTMLElement} body
@@ -55,29 +57,29 @@ function ask(host, title, template) {
 export const askAboutLater = (host, { later }, count) =>
   ask(
     host,
-    later.title(count),
+    later.title({ count }),
     (answer) =>
       html`<p>${later.text}</p>
         <div class="row">
           <button type="button" class="primary" @click=${() => answer(true)}>${later.keep}</button>
-          <button type="button" @click=${() => answer(false)}>${later.replace(count)}</button>
+          <button type="button" @click=${() => answer(false)}>${later.replace({ count })}</button>
         </div>`,
   );
 
 /**
  * @param {HTMLElement} host
- * @param {Words} words
- * @param {{ yes: string, no: string }} choiceWords
+ * @param {import('../../core/texts/languages.js').Language} language
  * @param {Awaited<ReturnType<Draft['questions']>>} offers
  * @param {Question} [own] the question that the scene has
  * @returns {Promise<{ question?: Question } | undefined>}
  */
-export function askForQuestion(host, { question: words }, choiceWords, offers, own) {
+export function askForQuestion(host, { tag, texts }, offers, own) {
+  const words = recorderTexts(tag).question;
   let chosen = findOffer(offers, own) ?? offers[0];
   const wording = own && findOffer(offers, own) ? own.text : chosen.text;
   const answerOf = (/** @type {typeof chosen} */ { answer }) => {
-    const right = answer?.choices.filter((choice) => choice.is_right).map(({ id }) => choiceLabel(id, choiceWords));
-    return right ? words.answer(right.join(', ') || words.none) : words.answerFollows;
+    const right = answer?.choices.filter((choice) => choice.is_right).map(({ id }) => choiceLabel(id, texts.quiz));
+    return right ? words.answer({ answer: joinNames(right, tag) || words.none }) : words.answerFollows;
   };
   return ask(host, words.title, (answer, body) => {
     const choose = (/** @type {typeof chosen} */ offer) => {
@@ -112,29 +114,30 @@ export function askForQuestion(host, { question: words }, choiceWords, offers, o
 
 /**
  * @param {HTMLElement} host
- * @param {Words} words
+ * @param {string} tag of a language
  * @param {Story[]} others that the browser keeps
  * @returns {Promise<{ story?: Story, text?: string, error?: string, warning?: string } | undefined>}
  */
-export const askForStory = (host, { another, untitled }, others) =>
-  ask(host, another.title, (answer, body) => {
+export function askForStory(host, tag, others) {
+  const { another, untitled } = recorderTexts(tag);
+  return ask(host, another.title, (answer, body) => {
     const start = (/** @type {number} */ servers) =>
       html`<button
         type="button"
         class=${servers === 5 ? 'primary' : nothing}
         @click=${() => answer({ story: newStory(servers) })}
       >
-        ${another.servers(servers)}
+        ${another.servers({ count: servers })}
       </button>`;
     const resume = (/** @type {Story} */ story) =>
       html`<div class="row">
         <button type="button" @click=${() => answer({ story })}>
-          ${another.resume(story.title || untitled, story.scenes.length)}
+          ${another.resume({ title: story.title || untitled, count: story.scenes.length })}
         </button>
       </div>`;
     const read = async () => {
       const file = fieldOf(body, 'input').files?.[0];
-      if (file) answer(await readScenarioFile(await loadWasm(), file));
+      if (file) answer(await readScenarioFile(await loadWasm(), file, tag));
     };
     return html`<p>${another.text}</p>
       <div class="row">${SERVER_COUNTS.map(start)}</div>
@@ -144,15 +147,17 @@ export const askForStory = (host, { another, untitled }, others) =>
         <input type="file" hidden accept=".toml,.txt,text/plain" aria-label=${another.open} @change=${read} />
       </div>`;
   });
+}
 
 /**
  * A sentence for each kind of problem that the story has, with the numbers of the scenes.
  *
  * @param {Draft} draft
- * @param {Words['result']} words
+ * @param {string} tag of a language
  */
-function listWarnings(draft, words) {
-  /** @type {{ warn: (numbers: string) => string, appliesTo: (at: number) => unknown }[]} */
+function listWarnings(draft, tag) {
+  const words = recorderTexts(tag).result;
+  /** @type {{ warn: (values: { scenes: string }) => string, appliesTo: (at: number) => unknown }[]} */
   const problems = [
     { warn: words.leftOut, appliesTo: (at) => draft.played[at].refusal },
     { warn: words.outdated, appliesTo: (at) => draft.isOutdated(at) },
@@ -161,8 +166,8 @@ function listWarnings(draft, words) {
   ];
   const warnings = [];
   for (const { warn, appliesTo } of problems) {
-    const numbers = [...draft.played.keys()].filter(appliesTo).map((at) => at + 1);
-    if (numbers.length > 0) warnings.push(warn(numbers.join(', ')));
+    const numbers = [...draft.played.keys()].filter(appliesTo).map((at) => String(at + 1));
+    if (numbers.length > 0) warnings.push(warn({ scenes: joinNames(numbers, tag) }));
   }
   return warnings;
 }
@@ -172,6 +177,7 @@ function listWarnings(draft, words) {
 /** The story as a link, a file, a figure and a part of a lecture. */
 class ResultDialog {
   #body;
+  #tag;
   #words;
   #draft;
   #handlers;
@@ -186,16 +192,17 @@ class ResultDialog {
 
   /**
    * @param {HTMLElement} body
-   * @param {Words['result']} words
+   * @param {string} tag of a language
    * @param {Draft} draft
    * @param {ResultHandlers} handlers
    */
-  constructor(body, words, draft, handlers) {
+  constructor(body, tag, draft, handlers) {
     this.#body = body;
-    this.#words = words;
+    this.#tag = tag;
+    this.#words = recorderTexts(tag).result;
     this.#draft = draft;
     this.#handlers = handlers;
-    this.#warnings = listWarnings(draft, words);
+    this.#warnings = listWarnings(draft, tag);
     this.#firstTitle = draft.title;
     this.#pageUrl.searchParams.set('view', 'stage');
   }
@@ -205,7 +212,7 @@ class ResultDialog {
     const draft = this.#draft;
     const { text } = draft;
     try {
-      const fragment = await encodeLink(text);
+      const fragment = await encodeLink(text, this.#tag);
       // If the title has changed meanwhile, a later call has the right link.
       if (text === draft.text) {
         this.#link = this.#pageUrl.href + (draft.hasQuestions ? '&questions' : '') + fragment;
@@ -226,7 +233,7 @@ class ResultDialog {
   #save() {
     const name = `${titleAsName(this.#draft.title)}.toml`;
     saveFile(name, this.#draft.text);
-    this.#status = { file: this.#words.saved(name) };
+    this.#status = { file: this.#words.saved({ name }) };
     this.#render();
   }
 
@@ -282,12 +289,12 @@ class ResultDialog {
  * Opens the dialog with the finished story. The promise resolves when it shows, not when it closes.
  *
  * @param {HTMLElement} host
- * @param {Words} words
+ * @param {string} tag of a language
  * @param {Draft} draft
  * @param {ResultHandlers} handlers
  */
-export async function showResult(host, { result: words }, draft, handlers) {
-  const body = openDialog(host, words.title, 'record');
-  await new ResultDialog(body, words, draft, handlers).update();
+export async function showResult(host, tag, draft, handlers) {
+  const body = openDialog(host, recorderTexts(tag).result.title, 'record');
+  await new ResultDialog(body, tag, draft, handlers).update();
   fieldOf(body, '.primary').focus();
 }

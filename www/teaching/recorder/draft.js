@@ -40,8 +40,8 @@ const PAUSE_WITHIN = 30;
 
 export class Draft {
   #session;
+  #language;
   #words;
-  #translate;
   /** @type {{ story: Story, current: number }[]} */
   #history = [];
   /** What the last change has typed into, so that undo takes back a whole text. */
@@ -58,13 +58,12 @@ export class Draft {
    * Calls that return a promise must not overlap.
    *
    * @param {Session} session its own
-   * @param {import('./texts.js').Words} words
-   * @param {import('../../core/texts/languages.js').Language['translate']} translate
+   * @param {Pick<import('../../core/texts/languages.js').Language, 'tag' | 'translate'>} language
    */
-  constructor(session, words, translate) {
+  constructor(session, language) {
     this.#session = session;
-    this.#words = words;
-    this.#translate = translate;
+    this.#language = language;
+    this.#words = recorderTexts(language.tag);
   }
 
   // ------------------------------------------------------------------------------------------------ the result
@@ -213,7 +212,7 @@ export class Draft {
     const at = this.current + 1;
     const scenes = this.#scenesWithFacts;
     const story = { ...this.story, scenes: [...scenes.slice(0, at), scene, ...(keepsLater ? scenes.slice(at) : [])] };
-    if (story.scenes.length > MAX_SCENES) return this.#words.tooMany(MAX_SCENES);
+    if (story.scenes.length > MAX_SCENES) return this.#words.tooMany({ count: MAX_SCENES });
     const played = await this.#play(story);
     if (!played[at].refusal) this.#keep(story, played, at);
     return played[at].refusal;
@@ -357,20 +356,23 @@ export class Draft {
    */
   async #playScene(scene, isFirst) {
     const session = this.#session;
-    const words = this.#words;
+    const { tag, translate } = this.#language;
     const before = session.view;
     const step = { text: scene.step, ...session.wasm.read_step(scene.step, session.vocabulary.protocol) };
     const still = { step, frames: [frameOf(before)], view: before };
-    /** @param {(words: import('./texts.js').Words) => string} write */
-    const told = (write) => ({ caption: write(words), english: write(recorderTexts('en')) });
-    if (isFirst) return { label: words.start, ...told((each) => each.startCaption(before.nodes.length)), ...still };
-    const [label] = describeStep(step, before, words);
+    /** @param {(tag: string) => string} write */
+    const told = (write) => ({ caption: write(tag), english: write('en') });
+    if (isFirst) {
+      const count = before.nodes.length;
+      return { label: this.#words.start, ...told((each) => recorderTexts(each).startCaption({ count })), ...still };
+    }
+    const { label } = describeStep(step, before, tag);
     const error = scene.step ? session.apply(scene.step) : undefined;
     if (error !== undefined)
       return {
         label,
-        ...told((each) => describeStep(step, before, each)[1]),
-        refusal: this.#translate(error, session.refusalOf(error)).replace(/: expected .*/, ''),
+        ...told((each) => describeStep(step, before, each).sentence),
+        refusal: translate(error.replace(/: expected .*/, ''), session.refusalOf(error)),
         ...still,
       };
     if (!scene.isHeld) await this.#letTimePass(before.steps);

@@ -4,7 +4,7 @@ import { contentText } from '../../core/model/commands.js';
 import { findLeader } from '../../core/model/selectors.js';
 
 /** @typedef {import('../../core/model/types.js').View} View */
-/** @typedef {import('./texts.js').Words} Words */
+/** @typedef {import('./captions.js').Words} Words */
 /** @typedef {import('./story-file.js').Question} Question */
 /**
  * `isPrediction`: whether the next scene has the answer.
@@ -90,13 +90,13 @@ export function offerQuestions(view, { questions }) {
   const candidates = view.nodes.filter(({ up, node }) => up && node.mark === 'seeking');
   const aboutNow = [
     { text: questions.electable, condition: 'now electable ?' },
-    ...(entry ? [{ text: questions.isCommitted(entry), condition: `now committed ${view.last_slot}`, entry }] : []),
+    ...(entry ? [{ text: questions.isCommitted({ entry }), condition: `now committed ${view.last_slot}`, entry }] : []),
     ...(view.last_slot > 1 ? [{ text: questions.committed, condition: 'now committed ?' }] : []),
   ];
   const predictions = [
     { text: questions.willBeLeader, condition: 'leader' },
     { text: questions.willLead, condition: 'leader ?' },
-    ...candidates.map(({ id }) => ({ text: questions.willVote(id), condition: `vote ? = ${id}` })),
+    ...candidates.map(({ id }) => ({ text: questions.willVote({ node: id }), condition: `vote ? = ${id}` })),
     { text: questions.willCommit, condition: `committed ${view.committed + 1}` },
   ];
   return [

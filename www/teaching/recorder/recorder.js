@@ -11,6 +11,7 @@ import { errorMessage } from '../../core/model/errors.js';
 import { thingLabel } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
 import { shortenMenu } from '../../core/model/short-menu.js';
+import { lengthOf } from '../../core/model/text-length.js';
 import { actionsFor } from '../../core/model/thing-actions.js';
 import { withCode } from '../../core/widgets/code.js';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
@@ -62,13 +63,13 @@ class Recorder {
     this.#language = language;
     this.#addToLecture = addToLecture;
     this.#words = recorderTexts(language.tag);
-    this.#draft = new Draft(session, this.#words, language.translate);
+    this.#draft = new Draft(session, language);
     this.#render();
     /** @type {import('../../views/stage/stage.js').StageHandlers} */
     const handlers = {
       onSelect() {},
       onMenu: (thing, at) => this.#openMenu(thing, at),
-      labelOf: (thing) => language.translate(thingLabel(thing, this.#view, session.vocabulary)),
+      labelOf: (thing) => thingLabel(thing, this.#view, session.vocabulary, language.tag),
       onPartition: (groups) => this.#act(() => stepForGroups(groups)),
     };
     this.#motion = new ScenePlayer(this.#find('.stage'), handlers, signal, { language, onChange() {}, onRest() {} });
@@ -136,7 +137,7 @@ class Recorder {
   /** Names the scenes that cannot be played. */
   get #refusals() {
     const at = this.#draft.played.findIndex(({ refusal }) => refusal);
-    return at < 0 ? undefined : this.#words.refused(at + 1, this.#draft.played[at].refusal ?? '');
+    return at < 0 ? undefined : this.#words.refused({ number: at + 1, reason: this.#draft.played[at].refusal });
   }
 
   /** @param {{ client?: string, to?: string }} [target] */
@@ -165,7 +166,7 @@ class Recorder {
     const view = this.#view;
     const { vocabulary } = this.#session;
     const { tag } = this.#language;
-    const [writeLabel] = this.#words.steps.put(this.#find('.value').value || this.#offeredWrite);
+    const writeLabel = this.#words.steps.put.label({ entry: this.#find('.value').value || this.#offeredWrite });
     const all = actionsFor(thing, view, vocabulary, tag);
     const actions = (thing.kind === 'node' ? shortenMenu(all, tag) : all)
       .filter(({ isForExperts, form, operation }) => !isForExperts && (!form || operation === 'put'))
@@ -197,7 +198,7 @@ class Recorder {
       if (this.#draft.story.scenes[at]?.step !== step) return undefined;
       await this.#draft.remove(at);
       this.#show({ isFinished: true });
-      return this.#refusals ?? this.#words.removed(at + 1);
+      return this.#refusals ?? this.#words.removed({ number: at + 1 });
     });
     this.#find('[aria-current="true"]').focus();
   }
@@ -214,13 +215,7 @@ class Recorder {
       const draft = this.#draft;
       const own = draft.story.scenes[draft.current].question;
       this.#motion.finish();
-      const answer = await askForQuestion(
-        this.#root,
-        this.#words,
-        this.#language.texts.quiz,
-        await draft.questions(),
-        own,
-      );
+      const answer = await askForQuestion(this.#root, this.#language, await draft.questions(), own);
       if (answer) draft.setQuestion(answer.question);
     });
   }
@@ -228,7 +223,7 @@ class Recorder {
   #startAnother() {
     return this.#do(async () => {
       const others = otherStories(this.#draft.story);
-      const { story, text, error, warning } = (await askForStory(this.#root, this.#words, others)) ?? {};
+      const { story, text, error, warning } = (await askForStory(this.#root, this.#language.tag, others)) ?? {};
       if (story) await this.#draft.open(story);
       if (text === undefined) return error;
       const isOpen = await this.#draft.openFile(text);
@@ -238,7 +233,7 @@ class Recorder {
 
   #finish() {
     const handlers = { onTitle: () => this.#save(), addToLecture: () => this.#addToLecture(this.#draft.text) };
-    return this.#do(() => showResult(this.#root, this.#words, this.#draft, handlers));
+    return this.#do(() => showResult(this.#root, this.#language.tag, this.#draft, handlers));
   }
 
   /** @param {KeyboardEvent} event */
@@ -285,8 +280,8 @@ class Recorder {
     };
     const caption = scene ? draft.captionOf(draft.current) : '';
     const problem = scene?.refusal
-      ? words.refused(draft.current + 1, scene.refusal)
-      : scene && draft.isOutdated(draft.current) && words.outdated(scene.caption);
+      ? words.refused({ number: draft.current + 1, reason: scene.refusal })
+      : scene && draft.isOutdated(draft.current) && words.outdated({ caption: scene.caption });
     const cards = { choose: (/** @type {number} */ at) => this.#goTo(() => at), remove: this.#remove.bind(this) };
     render(
       html`<div class="record-head">
@@ -299,8 +294,8 @@ class Recorder {
         </div>
         <div class="record-figure">
           <textarea
-            class="record-caption ${caption.length > 64 ? 'is-long' : ''}"
-            aria-label=${words.caption(draft.current + 1)}
+            class="record-caption ${lengthOf(caption) > 64 ? 'is-long' : ''}"
+            aria-label=${words.caption({ number: draft.current + 1 })}
             placeholder=${scene?.caption ?? ''}
             maxlength=${MAX_TEXT}
             enterkeyhint="done"
@@ -372,7 +367,7 @@ export async function openRecorder(host, app, stage) {
   const wasm = await loadWasm();
   if (host.querySelector('.recorder')) return;
   const { language, isVisible } = stage;
-  const root = Object.assign(document.createElement('dialog'), { className: 'recorder', lang: language.tag });
+  const root = Object.assign(document.createElement('dialog'), { className: 'recorder' });
   root.setAttribute('aria-labelledby', 'recorder-title');
   host.append(root);
   // It is not modal, so that the header of the site still leads elsewhere.

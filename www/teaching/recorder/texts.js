@@ -1,8 +1,151 @@
-// The words of the recorder, by the tag of a language.
+// The words of the recorder. It writes its captions and questions into the story in the author's language.
 
-import { translated } from '../../core/texts/languages.js';
-import { texts } from './texts/en.js';
+import { defineMessages } from '#messages';
 
-/** @typedef {typeof texts} Words */
-
-export const recorderTexts = translated(texts, (tag) => import(`./texts/${tag}.js`));
+export const recorderTexts = defineMessages('recorder', {
+  title: 'Recording',
+  done: 'Done',
+  close: 'Close the recorder; the story is kept',
+  scenes: 'Scenes',
+  undo: 'Undo',
+  /** A switch that stops the time of the simulation. */
+  hold: 'Hold time',
+  holdHint: 'While time is held, a scene ends right after its action. “Wait” plays what follows.',
+  hint: 'Each action becomes a scene. Click a server for more actions, or drag it away.',
+  resumed: 'This is the story that you recorded last. “New” starts another one.',
+  value: 'Key and value to write',
+  wrongValue: 'Type a key and a value of up to eight letters or digits each, such as x=7.',
+  notStored: 'This browser cannot store the story. Choose “Done” and save it before you leave.',
+  untitled: 'My story',
+  /** The label of the first scene. */
+  start: 'Start',
+  cannotPlay: 'Cannot be played',
+  checkCaption: 'Check the caption',
+  checkQuestion: 'The question no longer fits',
+  startCaption: 'n1 leads these {count} servers.',
+  caption: 'Caption of scene {number}',
+  nextScene: 'Your next action becomes scene {number}',
+  remove: 'Remove scene {number}',
+  removed: 'Scene {number} is removed. “Undo” brings it back.',
+  tooMany: 'A story can have at most {count} scenes. Remove one, or start another story.',
+  outdated: 'Check your caption, because this scene has changed: “{caption}”',
+  refused: 'Scene {number} can no longer be played: {reason}. The scene is kept, but the story skips it.',
+  actions: {
+    write: 'Write',
+    crash: 'Crash the leader',
+    restart: 'Restart',
+    split: 'Split',
+    heal: 'Heal',
+    wait: 'Wait',
+  },
+  /** Each step has a short label for its card, and the first sentence of its caption. */
+  steps: {
+    wait: { label: 'Wait', sentence: 'Time passes.' },
+    resumeAll: { label: 'Restart all', sentence: 'All servers are running again.' },
+    healAll: { label: 'Heal', sentence: 'The network heals.' },
+    cutAll: { label: 'Cut all', sentence: 'All links fail.' },
+    crash: { label: 'Crash {node}', sentence: '{leads, select, true {The leader {node}} other {{node}}} crashes.' },
+    restart: { label: 'Restart {node}', sentence: '{node} restarts.' },
+    pause: { label: 'Pause {node}', sentence: '{node} pauses.' },
+    resume: { label: 'Resume {node}', sentence: '{node} resumes.' },
+    isolate: { label: 'Isolate {node}', sentence: '{node} is cut off.' },
+    timeout: { label: 'Timeout at {node}', sentence: '{node}’s election timer runs out.' },
+    timer: { label: 'Timer at {node}', sentence: '{node}’s {timer} timer runs out.' },
+    splitInTwo: { label: 'Split', sentence: 'The network splits: {smaller} cannot reach {larger}.' },
+    splitInMore: { label: 'Split', sentence: 'The network splits into {count} parts.' },
+    cut: { label: 'Cut {from}–{to}', sentence: 'The link between {from} and {to} fails.' },
+    heal: { label: 'Heal {from}–{to}', sentence: 'The link between {from} and {to} heals.' },
+    cutOneWay: { label: 'Cut {from}→{to}', sentence: 'The link from {from} to {to} fails.' },
+    healOneWay: { label: 'Heal {from}→{to}', sentence: 'The link from {from} to {to} heals.' },
+    deliver: { label: 'Deliver', sentence: 'A message from {from} reaches {to}.' },
+    drop: { label: 'Drop', sentence: 'A message from {from} to {to} is lost.' },
+    duplicate: { label: 'Duplicate', sentence: 'A message from {from} to {to} is duplicated.' },
+    delay: { label: 'Delay', sentence: 'A message from {from} to {to} is delayed.' },
+    put: { label: 'Write {entry}', sentence: 'A client writes {entry}.' },
+    get: { label: 'Read {key}', sentence: 'A client reads {key}.' },
+    delete: { label: 'Delete {key}', sentence: 'A client deletes {key}.' },
+    /** Any other step, in the syntax of a script. */
+    asTyped: { label: '{step}', sentence: '{step}.' },
+  },
+  /** What has come of a step. These sentences follow that of the step. */
+  outcomes: {
+    committed: 'The entry is committed.',
+    /** "It" is the client. */
+    noAnswer: 'It has no answer yet.',
+    notFound: 'The key has no value.',
+    noLeader: 'No server leads.',
+    /** "It" is the client. */
+    found: 'It gets {value}.',
+    commits: '{entry} is committed.',
+    stillLeads: '{node} still leads.',
+    leadsAlone: '{node} still leads, but can’t reach a majority.',
+    believes: '{node} still believes that it leads.',
+    stepsDown: '{node} steps down.',
+    /** "It" is the client's write. */
+    retried: '{deposed} cannot commit it, but {leader} does.',
+    /** A whole caption. */
+    follows: '{node} {verb, select, restart {restarts} other {resumes}} and follows {leader}.',
+    /** A whole caption. */
+    rejoins: '{node} {verb, select, restart {restarts} other {resumes}} and catches up.',
+    wins: '{node} wins term {term}.',
+    loses: '{nodes} {nodes_count, plural, one {drops} other {drop}} uncommitted entries.',
+    catchesUp: '{nodes} {nodes_count, plural, one {catches} other {catch}} up.',
+  },
+  questions: {
+    electable: 'Which servers could win an election now?',
+    committed: 'Which entries are committed now?',
+    willBeLeader: 'Will there be a leader after the next scene?',
+    willLead: 'Who will lead after the next scene?',
+    willCommit: 'Will the next scene commit an entry?',
+    isCommitted: 'Is {entry} committed now?',
+    willVote: 'Which servers will vote for {node}? Count its own vote, too.',
+  },
+  question: {
+    button: 'Add a question',
+    edit: 'Edit the question',
+    title: 'A question after this scene',
+    legend: 'The simulation gives the answer and its reason.',
+    wording: 'In your words',
+    add: 'Add',
+    change: 'Change',
+    remove: 'Remove the question',
+    none: 'none',
+    answerFollows: 'Your next scene will give the answer.',
+    answer: 'Answer: {answer}',
+  },
+  later: {
+    title: '{count, plural, one {A scene follows this one} other {# scenes follow this one}}',
+    text: 'Your action changes what happens from here on.',
+    keep: 'Insert a scene here',
+    replace: '{count, plural, one {Replace the later scene} other {Replace the # later scenes}}',
+  },
+  another: {
+    button: 'New',
+    title: 'Another story',
+    text: 'It takes the place of this one. “Undo” brings this one back while the recorder stays open.',
+    servers: '{count} servers',
+    resume: 'Continue “{title}”, {count} scenes',
+    open: 'Continue a recorded file…',
+    notRecorded:
+      'The recorder can only continue files whose settings and steps it wrote itself. Edit this file in a text editor.',
+  },
+  result: {
+    title: 'Share your story',
+    name: 'Title',
+    /** `use` follows the name in a heading. */
+    link: { name: 'Link', use: 'opens the story at scene 1', copy: 'Copy the link' },
+    file: { name: 'Story file', use: 'for the page and for raft-playground run', copy: 'Copy the text' },
+    figure: { name: 'Figure', use: 'for your own web page', copy: 'Copy the code' },
+    watch: 'Watch it',
+    save: 'Save as a file',
+    lecture: 'Lecture',
+    addToLecture: 'Add to a lecture',
+    copied: 'Copied.',
+    selected: 'Selected: copy it now.',
+    saved: 'Saved as {name}.',
+    leftOut: 'Left out as unplayable: scene {scenes}.',
+    outdated: 'Changed since you wrote its caption: scene {scenes}.',
+    unfit: 'Left out because it no longer fits: the question after scene {scenes}.',
+    unanswered: 'The question after scene {scenes} is left out, because no scene answers it yet.',
+  },
+});

@@ -28,5 +28,7 @@ export const nameTexts = defineMessages('names', {
     sentences: '{first} {second}',
     /** Two facts in a description such as "n1, leader, term 2". */
     items: '{first}, {second}',
+    /** Two names in a list without "and", such as "n1, n2, n3". */
+    names: '{first}, {second}',
   },
 });

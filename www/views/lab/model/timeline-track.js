@@ -6,7 +6,7 @@
 import { epochClass } from '../../../core/model/epoch-colors.js';
 import { joinItems } from '../../../core/model/punctuation.js';
 import { labTexts } from '../texts/lab.js';
-import { lengthOf } from './text-length.js';
+import { lengthOf } from '../../../core/model/text-length.js';
 
 /** @typedef {import('../../../core/model/types.js').Strip} Strip */
 /** @typedef {import('../../../core/model/types.js').KeyEventGroup} KeyEventGroup */

@@ -14,7 +14,7 @@ import { withMarkup } from '../../../core/texts/with-markup.js';
 import { citation } from '../../why/citation.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { vocabularyOf } from '../model/local-words.js';
-import { lengthOf } from '../model/text-length.js';
+import { lengthOf } from '../../../core/model/text-length.js';
 import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */

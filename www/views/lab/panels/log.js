@@ -13,7 +13,7 @@ import { frameEntry } from '../../stage/frame.js';
 import { icon } from '../../../core/widgets/icons.js';
 import { entryText } from '../../stage/words.js';
 import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
-import { lengthOf } from '../model/text-length.js';
+import { lengthOf } from '../../../core/model/text-length.js';
 import { stateTexts } from '../texts/state.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */

@@ -8,7 +8,7 @@ import { drawMessage as drawStageMessage } from '../../stage/message-shapes.js';
 import { drawClient as drawPerson, drawCount, drawHead, drawTimer } from '../../stage/shapes.js';
 import { fit, textWidth as stageTextWidth } from '../../stage/text.js';
 import { entryText, textsOf } from '../../stage/words.js';
-import { cutToLength, lengthOf } from '../model/text-length.js';
+import { cutToLength, lengthOf } from '../../../core/model/text-length.js';
 import { ringTexts } from '../texts/ring.js';
 import { RIM_WIDTH, round } from './geometry.js';
 

@@ -1,6 +1,6 @@
 // The ring and the timeline estimate the width of a text by its length, in which a Chinese character counts twice.
 
-import { truncate } from '../../../core/model/format.js';
+import { truncate } from './format.js';
 
 /** Chinese, Japanese and Korean characters, with their punctuation. */
 const FULL_WIDTH = /[\u2e80-\ud7af\uff00-\uff60]/g;

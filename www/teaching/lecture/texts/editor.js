@@ -1,0 +1,96 @@
+// The words of the dialog "Prepare a lecture".
+
+import { defineMessages } from '#messages';
+
+export const editorTexts = defineMessages('lecture-editor', {
+  edit: 'Prepare a lecture',
+  title: 'Title',
+  partTitle: 'Title of this part',
+  subtitle: 'Subtitle',
+  end: 'Last page',
+  up: 'Move up',
+  down: 'Move down',
+  remove: 'Remove',
+  /** Names a button for screen readers, such as "Move up: Log repair". */
+  actionOnPart: '{action}: {title}',
+  scenes: '{count, plural, one {# scene} other {# scenes}}',
+  someScenes: '{shown} of {count} scenes',
+  show: 'Show this scene: {sentence}',
+  /** The caption of a scene. */
+  sentence: 'Sentence {scene}',
+  /** A speaker note. */
+  note: 'Note for you',
+  noteOfScene: 'Note for you {scene}',
+  questions: '{count, plural, one {# question} other {# questions}}',
+  question: 'Question {number}',
+  whichQuestion: 'Which question',
+  ownQuestion: 'A question of my own',
+  addQuestion: 'Add the question',
+  removeQuestion: 'Delete this question',
+  exampleQuestion: { text: 'Can two servers lead in the same term?', no: 'No', yes: 'Yes' },
+  choice: 'Choice {letter}',
+  isRight: '{letter} is right',
+  markRightChoice: 'Check the box next to each correct choice.',
+  rightChoices: 'Correct: {letters}',
+  unmarkedInPart: 'Correct choice missing',
+  needsRightChoice:
+    'Question {question} in part {part} has no correct choice. Check one, or delete the question, and try again.',
+  reason: 'Why {letter} is right or wrong',
+  removeChoice: 'Delete choice {letter}',
+  addChoice: 'Add a choice',
+  newChoice: 'Another choice',
+  when: 'When to ask',
+  atEnd: 'At the end of this part, without the figure',
+  afterScene: 'Beside scene {scene}: {sentence}',
+  ask: 'Ask the story’s question: {question}',
+  needsScenes: 'This question is skipped because you left out its scene or one shortly after it.',
+  addSlide: 'Add a slide',
+  addTheSlide: 'Add the slide',
+  /** Where the new slide goes. */
+  slideAtEnd: 'at the end',
+  slideBefore: 'before {part}. {title}',
+  slide: 'slide',
+  longSlide: 'slide, too long',
+  slideText: 'Text of this slide. Begin a line with “- ” for a bullet, and put `code` between backticks.',
+  slideTooLong:
+    'This may be too small to read. Split it into slides of at most {lines} lines and {characters} characters.',
+  diagram: 'Diagram',
+  noDiagram: 'None',
+  slideAnswer: 'Answer',
+  slideAnswerHint: 'Answer, if the slide asks something. It appears in your notes and in handouts with answers.',
+  exampleSlide: { title: 'A new slide', line: 'A line of text', bullet: 'A bullet with `code`' },
+  addStory: 'Add a story',
+  add: 'Add',
+  addCurrent: 'Add the current run',
+  /** The title of a part that was made of the current run. */
+  myRun: 'A run of {protocol}',
+  /** The last caption of such a part, if the run is long. */
+  rest: 'The run goes on to its end.',
+  emptyRun: 'Nothing has happened in the current run yet. Let it run first, or record a story.',
+  added: '“{title}” is part {part}.',
+  full: 'A lecture can have at most {max} parts. Remove one first.',
+  start: 'Start',
+  save: 'Save as a file',
+  copyLink: 'Copy a link',
+  copying: { copied: 'Copied.', selected: 'Selected: copy it now.' },
+  locked:
+    'Your last lecture was stored by a newer version of this app and will not be overwritten. Save this one as a file.',
+  notStored: 'This browser cannot store your changes. Save the lecture as a file before you close the editor.',
+  onlyInBrowser:
+    'Save a file to keep this draft. Browsers can delete drafts, as Safari does after seven days without a visit.',
+  noParts: 'This lecture has no parts yet.',
+  needsPart: 'Add a story or a slide first. A lecture needs at least one part.',
+  newLecture: 'New lecture',
+  blank: 'Blank',
+  /** The first and the last page of a blank lecture. */
+  blankLecture: { title: 'My lecture', end: 'Questions?' },
+  untitled: 'Untitled',
+  copyOf: 'Copy of “{title}”',
+  create: 'Create',
+  editOpenFile: 'Edit the lecture that is open',
+  backTo: 'Back to “{title}”',
+  setAside: 'You can go back to “{title}” with the button at the top.',
+  confirmDiscard:
+    'Discard your older draft, “{older}”? The editor keeps only one previous draft, which will be “{newer}”. To save the older one as a file, cancel and go back to it.',
+  cannotLoad: 'Cannot load that lecture: {reason}',
+});
