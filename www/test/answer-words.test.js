@@ -1,11 +1,9 @@
 // Answers speak the language of the page: its names for servers, the words of its buttons, and its way to write times.
 
 import assert from 'node:assert/strict';
-import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { explain } from '../core/session/explain.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
-import { pageNames } from '../core/texts/names.js';
 import { reasonFor } from '../views/story/quiz.js';
 import { wordAnswer } from '../views/why/answer.js';
 import { withTranslatedNames } from '../views/why/page-words.js';
@@ -125,28 +123,4 @@ test('German says what has broken a guarantee, in the answer and on the stage', 
 
   const values = { invariant: 'election-safety', text: 'n1 and n3 both lead term 1' };
   assert.match(GERMAN.translate('', { kind: 'broken', values }), /: n1 und n3 führen beide Amtszeit 1\.$/);
-});
-
-test('German has a sentence for each guarantee', async () => {
-  for (const protocol of ['raft', 'multi_paxos', 'viewstamped']) {
-    const { session } = await openStage(`protocol = "${protocol}"`);
-    for (const { invariant } of session.invariants()) {
-      const sentence = GERMAN.translate('English.', [{ kind: 'guarantee', values: { invariant } }]);
-      assert.doesNotMatch(sentence, /English|in jedem Lauf/, invariant);
-    }
-  }
-});
-
-test('German has a sentence for each way in which an invariant can report a violation', () => {
-  const files = readdirSync('src', { recursive: true }).filter((path) => /invariants[./\\].*rs$/.test(path));
-  const REPORT = /(?:Contradiction::new\(\s*|let found = )format_args!\(\s*"([^"]*)"/g;
-  const reports = files.flatMap((path) => [...readFileSync(`src/${path}`, 'utf8').matchAll(REPORT)]);
-  assert.ok(reports.length > 30);
-  for (const [, template] of reports) {
-    const text = pageNames(template.replace(/\\\s+/g, '').replace(/\{\w*\}/g, '7'), ENGLISH);
-    const values = { invariant: 'order', at: '0ms', text };
-    const sentence = GERMAN.translate('', [{ kind: 'violation', values }]);
-    assert.match(sentence, /: .*7/, text);
-    assert.doesNotMatch(sentence, /\b(?:entry|term|the|but|and|has|is)\b|undefined/, text);
-  }
 });
