@@ -182,7 +182,7 @@ translate() {
   need_wasm_target
   need_npm serve
   local_packages
-  node tools/translations/translate.mjs "$@"
+  node tools/translate.mjs "$@"
 }
 
 site() {

@@ -15,7 +15,7 @@ const STORIES = 'www/locales/fr/stories.po';
 const CAPTION = 'Five servers have to agree, so they elect a leader.';
 
 const read = (path) => readFileSync(join(root, path), 'utf8');
-const translate = (...args) => runNode(root, 'tools/translations/translate.mjs', ...args);
+const translate = (...args) => runNode(root, 'tools/translate.mjs', ...args);
 
 function edit(path, before, after) {
   assert.ok(read(path).includes(before), `${path} lacks ${before}`);

@@ -1,19 +1,19 @@
 // Creates or updates the PO files of a language, and reports what is missing or stale. `./build.sh translate` runs it.
 //
-//   node tools/translations/translate.mjs TAG [CATALOG | lessons/NAME]...
+//   node tools/translate.mjs TAG [CATALOG | lessons/NAME]...
 import { mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { lessonStatuses, startLesson } from '../lessons/lesson-translations.mjs';
-import { LOCALES, TRANSLATIONS } from '../shared/languages.mjs';
-import { loadSimulation } from '../shared/simulation.mjs';
-import { updateArchive } from './archive.mjs';
-import { findCatalogModules, readMessages } from './catalog-modules.mjs';
-import { mergeEntries } from './merge.mjs';
-import { poName, readEntries, writeEntries } from './po-files.mjs';
-import { EXTRACTED_CATALOGS, readTemplate, writeTemplates } from './templates.mjs';
-import { isTranslated, readTranslations } from './translations.mjs';
+import { lessonStatuses, startLesson } from './lessons/lesson-translations.mjs';
+import { LOCALES, TRANSLATIONS } from './shared/languages.mjs';
+import { loadSimulation } from './shared/simulation.mjs';
+import { updateArchive } from './translations/archive.mjs';
+import { findCatalogModules, readMessages } from './translations/catalog-modules.mjs';
+import { mergeEntries } from './translations/merge.mjs';
+import { poName, readEntries, writeEntries } from './translations/po-files.mjs';
+import { EXTRACTED_CATALOGS, readTemplate, writeTemplates } from './translations/templates.mjs';
+import { isTranslated, readTranslations } from './translations/translations.mjs';
 
-/** @import { Message } from './po-files.mjs' */
+/** @import { Message } from './translations/po-files.mjs' */
 
 /** @typedef {{ name: string, translated: number, stale: number, missing: number }} Progress */
 
