@@ -22,8 +22,9 @@ const SPARE_LINES = [
  *
  * @param {string} page its address
  * @param {import('../../../core/session/session.js').Session} session
+ * @param {string} [tag] of the language for an error
  */
-export async function shortLink(page, session) {
+export async function shortLink(page, session, tag = 'en') {
   const saved = session.script();
   const { lines } = session.wasm.read_outline(saved);
   let link = '';
@@ -31,12 +32,8 @@ export async function shortLink(page, session) {
     // A line that waits lets time pass, whatever it does then.
     const kept = lines.filter(({ kind, wait }) => wait !== undefined || !spare.includes(kind));
     const script = kept.map(({ text }) => text).join('\n');
-    link =
-      page +
-      (await encodeLink(
-        editScenario(session.wasm, saved, { story: undefined, script }),
-        document.documentElement.lang,
-      ));
+    const scenario = editScenario(session.wasm, saved, { story: undefined, script });
+    link = page + (await encodeLink(scenario, tag));
     if (link.length <= MAX_LENGTH) break;
   }
   return link;
@@ -48,7 +45,7 @@ export async function shortLink(page, session) {
  * @param {import('./links.js').ShippedScene} [shipped] the scene on screen, if a link can name it
  */
 export async function showQrCode(host, session, shipped) {
-  openQrCode(host, shipped ? sceneLink(shipped) : await shortLink(runPage(), session));
+  openQrCode(host, shipped ? sceneLink(shipped) : await shortLink(runPage(), session, document.documentElement.lang));
 }
 
 /**
