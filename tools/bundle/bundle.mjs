@@ -31,7 +31,6 @@ import { fewerTexts, writePhoneTexts } from './phone-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
 import { compileCatalogs, inlineCatalogs } from '../translations/esbuild-plugin.mjs';
 import { writeTemplates } from '../translations/templates.mjs';
-import { translationImports } from './translation-imports.mjs';
 
 /** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
 const ENTRIES = [
@@ -258,7 +257,7 @@ const sharedOptions = (outdir, options) => ({
   legalComments: 'none',
   logLevel: 'warning',
   ...options,
-  plugins: [cssText, lowerStyles, ...(options.plugins ?? []), compileCatalogs(), translationImports, separatePackages],
+  plugins: [cssText, lowerStyles, ...(options.plugins ?? []), compileCatalogs, separatePackages],
 });
 
 /**

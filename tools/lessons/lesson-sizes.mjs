@@ -18,10 +18,10 @@ export function filesOfLesson(folder, page) {
   // The figures of a lesson that isn't translated are English.
   const [, tag] = /<main [^>]*lang="(.*?)"/.exec(html) ?? /<html lang="(.*?)"/.exec(html) ?? [];
   // Of what scripts load later, these come without the reader's doing.
-  const translations = tag === 'en' ? [] : [`recorded-${tag}`, tag];
-  const later = ['view', 'scene-table', ...translations, ...figuresOf(html).map(({ scenario }) => scenario)];
-  // Each script brings its translation.
-  const isLoaded = (/** @type {string} */ chunk) => later.includes(chunk) || chunk.endsWith(`.${tag}`);
+  const later = ['view', 'scene-table', ...figuresOf(html).map(({ scenario }) => scenario)];
+  // Each script brings its translation, but only single steps need the captions of those.
+  const isTranslation = (/** @type {string} */ chunk) => chunk.endsWith(`.${tag}`) && !chunk.includes('.steps.');
+  const isLoaded = (/** @type {string} */ chunk) => later.includes(chunk) || isTranslation(chunk);
   const sizes = new Map([[page, 0]]);
   for (const name of sizes.keys()) {
     const text = readFileSync(join(folder, name), 'utf8');

@@ -45,13 +45,12 @@ export const inlineCatalogs = (tag) => ({
   },
 });
 
-/**
- * @param {string[]} tags the translations that the bundle can load
- * @returns {import('esbuild').Plugin}
- */
-export const compileCatalogs = (tags = TRANSLATIONS) => ({
+/** @type {import('esbuild').Plugin} */
+export const compileCatalogs = {
   name: 'compile-catalogs',
   setup(context) {
+    // Without chunks, every reader would download every language. Such a script is English, or uses `inlineCatalogs`.
+    const tags = context.initialOptions.splitting ? TRANSLATIONS : [];
     /** The code of each translation, by its import specifier. @type {Map<string, string>} */
     const translations = new Map();
 
@@ -71,4 +70,4 @@ export const compileCatalogs = (tags = TRANSLATIONS) => ({
     context.onResolve({ filter: /^locales\/.*\.po$/ }, ({ path }) => ({ path, namespace: 'translation' }));
     context.onLoad({ filter: /.*/, namespace: 'translation' }, ({ path }) => ({ contents: translations.get(path) }));
   },
-});
+};

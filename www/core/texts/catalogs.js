@@ -75,20 +75,3 @@ export function useTranslation(tag) {
   tagsInUse.add(tag);
   return withTexts(undefined);
 }
-
-// OLD: goes when its last caller has a catalog.
-/**
- * @template Texts
- * @param {Texts} english
- * @param {(tag: string) => Promise<{ texts: Texts }> | undefined} importTranslation
- * @returns {(tag: string) => Texts}
- */
-export function translated(english, importTranslation) {
-  /** @type {Map<string, Texts>} */
-  const translations = new Map();
-  loaders.push(async (tag) => {
-    const translation = tag === 'de' ? await importTranslation(tag) : undefined;
-    if (translation) translations.set(tag, translation.texts);
-  });
-  return (tag) => translations.get(tag) ?? english;
-}

@@ -6,8 +6,6 @@ import { reportMissingTranslation, useTranslation } from './catalogs.js';
 import { glossaryTexts } from './glossary.js';
 import { stageTexts } from './stage.js';
 
-export { translated } from './catalogs.js';
-
 /**
  * @typedef {object} Language
  * @property {string} tag `en`
