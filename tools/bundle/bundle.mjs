@@ -27,9 +27,9 @@ import { loadSimulation, openWasm } from '../shared/simulation.mjs';
 import { siteHeader } from '../shared/site-header.mjs';
 import { copySourceFiles } from '../shared/source-files.mjs';
 import { writeScenarioUrls } from './scenario-urls.mjs';
-import { fewerTexts, writePhoneTexts } from './phone-texts.mjs';
+import { isShownOnPhone, writePhoneTexts } from './phone-texts.mjs';
 import { TARGET, lowerStyles, readStyles } from '../shared/styles.mjs';
-import { compileCatalogs, inlineCatalogs } from '../translations/esbuild-plugin.mjs';
+import { compileCatalogs, compileOnly, inlineCatalogs } from '../translations/esbuild-plugin.mjs';
 import { writeTemplates } from '../translations/templates.mjs';
 
 /** Files that are loaded by their name. They lie at the root of dist/, whatever folder they come from. */
@@ -359,7 +359,7 @@ async function bundleRoom(from, to, options) {
   await writePhoneTexts(from, to);
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
     const script = join(from, `addons/room/${name}.js`);
-    const plugins = [ownStyles, ...(name === 'phone' ? [fewerTexts] : []), ...(options.plugins ?? [])];
+    const plugins = [ownStyles, ...(name === 'phone' ? [compileOnly(isShownOnPhone)] : []), ...(options.plugins ?? [])];
     const entryPoints = [script, join(from, `addons/room/styles/room-${name}.css`)];
     await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });
     await writePage(join(to, page), await readFile(join(from, 'addons/room', page), 'utf8'));

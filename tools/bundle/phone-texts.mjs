@@ -33,15 +33,30 @@ export async function writePhoneTexts(from, to) {
 }
 
 /**
- * Keeps those sentences out of the phone's script.
+ * What a phone's modules import, but it never shows: by catalog, how the keys begin. Should one of these messages
+ * appear after all, it is English.
  *
- * @type {import('esbuild').Plugin}
+ * @type {Record<string, string[] | undefined>}
  */
-export const fewerTexts = {
-  name: 'fewer-texts',
-  setup(context) {
-    context.onLoad({ filter: /[/\\]core[/\\]texts[/\\]stories\.js$/ }, () => ({
-      contents: 'export const storyTexts = () => Object.create(null);',
-    }));
-  },
+const NEVER_SHOWN = {
+  // It fetches these one by one.
+  stories: [''],
+  // Its captions have no buttons for terms, and it drops a link that it can't make without a word.
+  glossary: [''],
+  files: [''],
+  // It runs no steps, and the reason for an answer cites no general rule.
+  events: ['refusal.'],
+  claims: ['mechanism.'],
+  violations: ['gap.'],
+  // A team sees single rules, and not the whole panel.
+  rules: ['sections.', 'places.', 'variables.'],
 };
+
+/**
+ * @param {string} catalog
+ * @param {string} key
+ */
+export function isShownOnPhone(catalog, key) {
+  if (catalog === 'page') return key.startsWith('notLoaded.');
+  return !NEVER_SHOWN[catalog]?.some((start) => key.startsWith(start));
+}

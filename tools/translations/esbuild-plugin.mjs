@@ -45,8 +45,11 @@ export const inlineCatalogs = (tag) => ({
   },
 });
 
-/** @type {import('esbuild').Plugin} */
-export const compileCatalogs = {
+/**
+ * @param {(catalog: string, key: string) => boolean} isShown whether the bundle needs a message's translations
+ * @returns {import('esbuild').Plugin}
+ */
+export const compileOnly = (isShown) => ({
   name: 'compile-catalogs',
   setup(context) {
     // Without chunks, every reader would download every language. Such a script is English, or uses `inlineCatalogs`.
@@ -56,8 +59,9 @@ export const compileCatalogs = {
 
     const codeOf = (/** @type {Catalog} */ catalog) => {
       const importers = [];
+      const messages = () => catalog.messages().filter(({ key = '' }) => isShown(catalog.name, key));
       for (const tag of tags) {
-        const code = compileCatalog(catalog, tag);
+        const code = compileCatalog({ ...catalog, messages }, tag);
         if (code === undefined) continue;
         const specifier = `locales/${tag}/${catalog.name}.${tag}.po`;
         translations.set(specifier, `export default ${code};`);
@@ -70,4 +74,6 @@ export const compileCatalogs = {
     context.onResolve({ filter: /^locales\/.*\.po$/ }, ({ path }) => ({ path, namespace: 'translation' }));
     context.onLoad({ filter: /.*/, namespace: 'translation' }, ({ path }) => ({ contents: translations.get(path) }));
   },
-};
+});
+
+export const compileCatalogs = compileOnly(() => true);

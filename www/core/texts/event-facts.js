@@ -1,7 +1,6 @@
 // What a translation needs to know about an event or a reason, but ICU cannot work out from its values.
 
-import { epochName, roleName } from '../model/protocol-words.js';
-import { messageKindName } from '../model/vocabulary.js';
+import { epochName, messageKindName, roleName } from '../model/protocol-words.js';
 import { NAME } from './by-kind.js';
 import { roundTime } from './times.js';
 

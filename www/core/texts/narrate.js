@@ -1,8 +1,7 @@
 // Words a caption: chooses the variant of its kind in narration.js, and derives the placeholders that Rust doesn't send.
 
-import { roleName } from '../model/protocol-words.js';
+import { messageKindName, roleName } from '../model/protocol-words.js';
 import { joinItems, joinSentences } from '../model/punctuation.js';
-import { messageKindName } from '../model/vocabulary.js';
 import { narrationTexts } from './narration.js';
 import { localValues } from './by-kind.js';
 import { guaranteeName, wordViolation } from './violations.js';
