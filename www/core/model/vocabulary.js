@@ -8,8 +8,6 @@ import { reword } from './names.js';
 import { commitWord, epochName, messageKindName, roleName, slotName } from './protocol-words.js';
 import { vocabularyTexts } from './texts/vocabulary.js';
 
-export { messageKindName };
-
 /** @import { OptionCard, ProtocolCard, Vocabulary } from './types.js' */
 
 /**

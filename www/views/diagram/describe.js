@@ -3,10 +3,9 @@
 import { eventSentence } from '../../core/model/captions.js';
 import { commandLabel } from '../../core/model/commands.js';
 import { localName, reword } from '../../core/model/names.js';
-import { labelText } from '../../core/model/protocol-words.js';
+import { labelText, messageKindName } from '../../core/model/protocol-words.js';
 import { joinSentences } from '../../core/model/punctuation.js';
 import { displayName } from '../../core/model/selectors.js';
-import { messageKindName } from '../../core/model/vocabulary.js';
 import { tidySpaces } from '../../core/texts/names.js';
 import { mainEventOf, wordEvent } from './event-words.js';
 import { diagramTexts } from './texts.js';

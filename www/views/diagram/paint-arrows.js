@@ -1,6 +1,6 @@
 // The messages of the diagram: an arrow from lane to lane, with the mark that the message has on the stage as a label.
 
-import { messageKindName } from '../../core/model/vocabulary.js';
+import { messageKindName } from '../../core/model/protocol-words.js';
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { truncate } from '../../core/model/format.js';
 import { frameMessage } from '../stage/frame.js';

@@ -9,10 +9,9 @@ import { clientLabel, messageLabel, nodeLabel, thingKey } from '../../../core/mo
 import { jointTallies } from '../../../core/model/membership.js';
 import { copyNumber, localName, rewordValue, shortName } from '../../../core/model/names.js';
 import { cutDirections, findPartitions } from '../../../core/model/partitions.js';
-import { epochName, labelText, roleName } from '../../../core/model/protocol-words.js';
+import { epochName, labelText, messageKindName, roleName } from '../../../core/model/protocol-words.js';
 import { joinItems } from '../../../core/model/punctuation.js';
 import { contradictionOf, displayName, findLastKey } from '../../../core/model/selectors.js';
-import { messageKindName } from '../../../core/model/vocabulary.js';
 import { frameMessage, frameOf } from '../../stage/frame.js';
 import { headClass } from '../../stage/shapes.js';
 import { ringTexts } from '../texts/ring.js';
