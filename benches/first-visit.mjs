@@ -1,4 +1,4 @@
-// What a first visit to the hosted site downloads and stores, until its service worker has taken over.
+// What a first visit to the hosted site downloads and stores, until its service worker has all that it wants.
 //
 //   node benches/first-visit.mjs [folder of the hosted site or of the built page] [language]
 //
@@ -17,7 +17,7 @@ import { addServiceWorker, registerServiceWorker } from '../tools/site/service-w
 import { IS_SMOKE } from './smoke.mjs';
 
 const [folder = 'dist', locale = 'en'] = process.argv.slice(2);
-const NOT_COPIED = IS_SMOKE ? /(\.map|pictures|learn|docs|scenarios|fast_bg\.wasm|\.(steps|de)-\w+\.js)$/ : /\.map$/;
+const NOT_COPIED = IS_SMOKE ? /(\.map|pictures|learn|docs|scenarios|fast_bg\.wasm|\.(steps\.[\w-]+|de|zh-Hans)-\w+\.js)$/ : /\.map$/;
 const TIME_LIMIT = 500_000;
 /** No file changes during a visit. */
 const ETAG = '"1"';
@@ -70,6 +70,8 @@ async function measure(site) {
     const isDone = () => Boolean(document.documentElement.dataset.ready && navigator.serviceWorker.controller);
     await page.waitForFunction(isDone, undefined, { polling: 500, timeout: TIME_LIMIT });
     const [worker] = page.context().serviceWorkers();
+    // The visitor's language can still be on its way.
+    while (await worker.evaluate('pendingLanguages.size')) await page.waitForTimeout(200);
     const mostOpen = await worker.evaluate('self.mostOpen');
     const stored = await page.evaluate(measureCache);
     console.log(`bench first_visit_requests requests ours=${traffic.requests} worker_at_once=${mostOpen}`);

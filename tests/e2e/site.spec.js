@@ -5,6 +5,7 @@ import { appendFile, cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join, resolve } from 'node:path';
 import { CHUNK } from '../../tools/bundle/chunks.mjs';
+import { translationOf } from '../../tools/shared/languages.mjs';
 import { listFiles } from '../../tools/shared/output-directory.mjs';
 import { staticServer } from '../../tools/shared/serve.mjs';
 import { originalOf, planSite } from '../../tools/site/file-plan.mjs';
@@ -68,6 +69,15 @@ test('the site has no source maps, and precompresses only its large files', asyn
 });
 
 const checkForUpdate = (page) => page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+
+/** The translations of which the service worker has stored any file. */
+async function storedLanguages(page) {
+  const urls = await page.evaluate(async () => {
+    const [name] = await caches.keys();
+    return (await (await caches.open(name)).keys()).map((request) => request.url);
+  });
+  return [...new Set(urls.flatMap((address) => translationOf(new URL(address).pathname) ?? []))];
+}
 
 /** The server answers nothing until the returned function is called. */
 function holdRequests() {
@@ -167,7 +177,7 @@ test('the service worker starts only when the app is ready', async ({ page }) =>
   expect(await page.evaluate(() => window.name)).toBe('ready: true');
 });
 
-test('a lesson rejects a picture of a newer version and offers a reload, and each language works offline', async ({
+test('a lesson rejects a picture of a newer version and offers a reload, and a used language works offline', async ({
   page,
   pageErrors,
 }) => {
@@ -175,6 +185,7 @@ test('a lesson rejects a picture of a newer version and offers a reload, and eac
   await writeVersion('Raft Playground');
   await page.goto(`${url}?story=election&scene=100`);
   await page.waitForFunction(() => navigator.serviceWorker.controller);
+  expect(await storedLanguages(page)).toEqual([]);
 
   const picture = 'pictures/duel-1.svg';
   const canLoadPicture = () =>
@@ -198,6 +209,7 @@ test('a lesson rejects a picture of a newer version and offers a reload, and eac
   await page.getByRole('button', { name: 'Neu laden' }).click();
   await expect(page.locator('html[data-version="second"] h1')).toBeVisible();
   expect(await canLoadPicture()).toBe(true);
+  expect(await storedLanguages(page)).toEqual(['de']);
 
   isOffline = true;
   expect(await canLoadPicture()).toBe(true);
