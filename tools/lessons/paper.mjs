@@ -1,5 +1,5 @@
 // What a printed lesson shows in place of its figures: pictures with their sentences, and the questions of the stories.
-import { joinSentences } from '../../www/core/model/punctuation.js';
+import { joinSentences, spaceAfter } from '../../www/core/model/punctuation.js';
 import { findScene, sceneIds } from '../../www/core/model/scene-ids.js';
 import { becauseOf, choiceLabel, reasonFor } from '../../www/views/story/quiz.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
@@ -87,7 +87,8 @@ const toldIn = (scenes, { tag, translate }) =>
  */
 function startAndEnd(printed, start, edition) {
   const { scenes, task } = printed;
-  const lead = task ? `<strong>${edition.stage.task.title} ${escapeXml(edition.translate(task))}</strong> ` : '';
+  const { title } = edition.stage.task;
+  const lead = task ? `<strong>${title}${spaceAfter(title)}${escapeXml(edition.translate(task))}</strong> ` : '';
   const first = pictureHtml(printed, start - 1, lead + toldIn(scenes.slice(start - 1, start), edition));
   if (task || start === scenes.length) return first;
   return `${first}\n${pictureHtml(printed, scenes.length - 1, toldIn(scenes.slice(start), edition))}`;

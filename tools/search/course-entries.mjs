@@ -49,7 +49,7 @@ function sectionEntry({ tag, folder, texts }, { lesson, href, heading, lines, sp
     kind: 'lesson',
     href: `${folder}/${href}`,
     title: heading ?? lesson.title,
-    context: `${number}: ${lesson.title}`,
+    context: texts.titledLesson({ number: lesson.number, title: lesson.title }),
     text: lines.join('\n') || lesson.idea,
     unshown: [...spoilers, 'Raft'].join('\n'),
     subjects: SUBJECTS[`${folder}/${href}`]?.trim().split(/;\s+/),

@@ -120,7 +120,9 @@ test('the check finds text that overlaps, is cut off or is too small', () => {
   ]);
 });
 
-test('Chinese wraps between any two characters, but not before punctuation or inside a name', () => {
+test('Chinese wraps between words, but not before punctuation or inside a name', () => {
+  assert.deepEqual(wrapText('不确定是否已提交', 1, 7.5), ['不确定是否已', '提交']);
+  assert.deepEqual(wrapText('提交', 1, 1.5), ['提', '交']);
   assert.deepEqual(wrapText('跟随者，n1 已提交', 1, 3.5), ['跟随', '者，', 'n1 已', '提交']);
   assert.deepEqual(wrapText('not known to be', 1, 6), ['not known', 'to be']);
 });

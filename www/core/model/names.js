@@ -113,3 +113,11 @@ const LISTED_COMMAND = new RegExp(`(${ITEM_START})(${SHORTEST_COMMAND})(?=${ITEM
  * @param {string} value
  */
 export const rewordValue = (value) => reword(value.replace(LISTED_COMMAND, '$1`$2`'));
+
+/**
+ * Other keys go by what is printed on them, but nothing is printed on the space bar.
+ *
+ * @param {string} label of a key, in English
+ * @param {string} tag of a language
+ */
+export const localKey = (label, tag) => (label === 'Space' ? nameTexts(tag).spaceKey : label);

@@ -25,6 +25,13 @@ export const joinItems = (items, tag) => joinWith(items, nameTexts(tag).join.ite
 export const joinNames = (names, tag) => joinWith(names, nameTexts(tag).join.names);
 
 /**
+ * What goes between a label such as `Task:` and its text. A full-width colon brings its own space.
+ *
+ * @param {string} label
+ */
+export const spaceAfter = (label) => (label.endsWith('：') ? '' : ' ');
+
+/**
  * @param {string[]} texts
  * @param {(values: { first: string, second: string }) => string} joinTwo
  */

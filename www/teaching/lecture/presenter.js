@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { localKey } from '../../core/model/names.js';
 import { button } from '../../views/story/controls.js';
 import { choiceLabel } from '../../views/story/quiz.js';
 import { answerTemplate, choicesTemplate, pollOf, questionText } from './poll.js';
@@ -107,7 +108,7 @@ export function clockTemplate(start, reset, tag) {
  */
 export const actionButton = (action, run) =>
   html`<button type="button" aria-pressed=${action.isOn ?? nothing} @click=${() => run(action)}>
-    ${action.label}${action.key ? html` <kbd aria-hidden="true">${action.key}</kbd>` : nothing}
+    ${action.label}${action.key ? html` <kbd aria-hidden="true">${localKey(action.key, document.documentElement.lang)}</kbd>` : nothing}
   </button>`;
 
 /**

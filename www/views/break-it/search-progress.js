@@ -1,7 +1,7 @@
 // How far a search has come: in one line, and in figures.
 
 import { html, nothing } from 'lit-html';
-import { joinItems, joinSentences } from '../../core/model/punctuation.js';
+import { joinItems, joinSentences, spaceAfter } from '../../core/model/punctuation.js';
 import { gapText } from '../../core/texts/violations.js';
 import { withCode } from '../../core/widgets/code.js';
 import { describeBounds, describeProgress, describeResult, localLimit } from './explore-text.js';
@@ -62,7 +62,7 @@ export function searchProgress(search) {
   return html`${phases.map(
     ({ word, rest, isDone }) =>
       html`<span class="phase ${isDone ? 'done' : unfinishedClass}"
-        ><strong role="status">${word}</strong> ${rest}</span
+        ><strong role="status">${word}</strong>${spaceAfter(word)}${rest}</span
       > `,
   )}
   ${search.isStopped ? button(texts.resume, () => search.resume()) : nothing}

@@ -5,7 +5,7 @@
 import { html, render } from 'lit-html';
 import { localName } from '../../core/model/names.js';
 import { findPartitions } from '../../core/model/partitions.js';
-import { joinItems } from '../../core/model/punctuation.js';
+import { joinItems, joinNames } from '../../core/model/punctuation.js';
 import { commitWord, roleName } from '../../core/model/protocol-words.js';
 import { animate } from './animation.js';
 import { withCountKinds } from './counts.js';
@@ -49,6 +49,11 @@ class Describer {
   /** @param {string[]} items of which the empty ones are left out */
   #joinItems(items) {
     return joinItems(items.filter(Boolean), this.#pen.tag);
+  }
+
+  /** @param {string[]} names */
+  #joinNames(names) {
+    return joinNames(names, this.#pen.tag);
   }
 
   /** @param {string[]} clauses */
@@ -159,7 +164,7 @@ class Describer {
   describePointers({ pointers = [], nodes }, frames) {
     const { pointing } = this.words;
     const namesOf = (/** @type {string[]} */ ids) =>
-      this.#joinItems(ids.map((id) => this.nameOf(nodes.find((node) => node.id === id)?.name ?? id)));
+      this.#joinNames(ids.map((id) => this.nameOf(nodes.find((node) => node.id === id)?.name ?? id)));
     return pointers.flatMap((pointer) => {
       const { kind, first = 0, last = first, indexes = {} } = pointer;
       const names = namesOf(pointer.nodes);
@@ -269,7 +274,7 @@ class Describer {
     const isSplit = partitions.length > 1;
     const groups = isSplit ? partitions : [ids];
     const sentences = isSplit
-      ? [this.words.split({ groups: groups.map((group) => this.#joinItems(group)).join(' | ') })]
+      ? [this.words.split({ groups: groups.map((group) => this.#joinNames(group)).join(' | ') })]
       : [];
     for (const cut of cuts) {
       const [from, to] = cut.split('->');

@@ -134,15 +134,33 @@ export function label(className, texts, { x = 0, y = 0, size = SMALL_TEXT, width
 /** Chinese has no spaces. A line may end after any character, unless punctuation would then begin the next one. */
 const HAN_BREAK = /[\p{sc=Han}，。、：；？！）](?=[\p{sc=Han}（“\w])/gu;
 
+/** @type {Intl.Segmenter | undefined} */
+let segmenter;
+
+/**
+ * @param {string} text
+ * @param {number} at a position between two characters
+ */
+function isInsideChineseWord(text, at) {
+  // Firefox before version 125 cannot find words.
+  if (!Intl.Segmenter) return false;
+  segmenter ??= new Intl.Segmenter('zh', { granularity: 'word' });
+  return segmenter.segment(text).containing(at)?.index !== at;
+}
+
 /**
  * Splits a text wherever a line may end. A space stays at the start of the next piece.
  *
  * @param {string} text
+ * @param {{ keepsWords?: boolean }} [options] whether Chinese words stay whole
  */
-export const splitAtBreaks = (text) => text.replace(HAN_BREAK, '$&\0').split(/\0|(?= )/);
+export const splitAtBreaks = (text, { keepsWords = false } = {}) =>
+  text
+    .replace(HAN_BREAK, (sign, at) => (keepsWords && isInsideChineseWord(text, at + sign.length) ? sign : `${sign}\0`))
+    .split(/\0|(?= )/);
 
 /**
- * Breaks a text into lines. A word that is too long for a line is cut.
+ * Breaks a label into lines. A word that is too long for a line is cut, or continues on the next if it is Chinese.
  *
  * @param {string} text
  * @param {number} size
@@ -151,7 +169,10 @@ export const splitAtBreaks = (text) => text.replace(HAN_BREAK, '$&\0').split(/\0
 export function wrapText(text, size, width) {
   /** @type {string[]} */
   const lines = [];
-  for (const word of splitAtBreaks(text)) {
+  const words = splitAtBreaks(text, { keepsWords: true }).flatMap((word) =>
+    textWidth(word.trimStart(), size) <= width ? word : splitAtBreaks(word),
+  );
+  for (const word of words) {
     const longer = `${lines.at(-1)}${word}`;
     if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
     else lines.push(fit([word.trimStart()], size, width, { minFontSize: size }).text);

@@ -1,6 +1,7 @@
 // What stands above and below the figure: the caption, whose terms explain themselves, and plain buttons.
 
 import { html, nothing } from 'lit-html';
+import { spaceAfter } from '../../core/model/punctuation.js';
 import { splitAtTerms } from '../../core/texts/find-terms.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { plainText } from '../../core/texts/plain-text.js';
@@ -39,7 +40,9 @@ export const button = (label, run, hint, className) =>
  * @param {unknown} [counts]
  */
 export const taskTitle = (state, text, isSolved, counts) =>
-  html`<strong class=${isSolved ? 'task solved' : 'task'}><span>${state}</span> ${text} ${counts}</strong>`;
+  html`<strong class=${isSolved ? 'task solved' : 'task'}
+    ><span>${state}</span>${spaceAfter(state)}${text} ${counts}</strong
+  >`;
 
 /**
  * Sets the attributes by which the styles make room for an answer.

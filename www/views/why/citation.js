@@ -1,6 +1,7 @@
 // A section of a paper, as a link if the paper is online.
 
 import { html, nothing } from 'lit-html';
+import { joinItems } from '../../core/model/punctuation.js';
 import { citationTexts } from './texts/citation.js';
 
 const PAPERS = [{ prefix: 'Raft §', url: 'https://raft.github.io/raft.pdf' }];
@@ -15,9 +16,10 @@ export const paperUrl = (section) => PAPERS.find(({ prefix }) => section.startsW
 export function citation(section, tag = 'en') {
   if (section === '') return nothing;
   const texts = citationTexts(tag);
-  const label = section
+  const label = joinItems(section.split(', '), tag)
     .replace(/\bFigure (\d+)/g, (_, number) => texts.figure({ number }))
-    .replace('dissertation', texts.dissertation);
+    .replace('dissertation', texts.dissertation)
+    .replace('Herlihy and Wing 1990', texts.herlihyAndWing);
   const url = paperUrl(section);
   const link = html`<a href=${url} target="_blank" rel="noopener" title=${texts.opensPaper}>${label}</a>`;
   return html`<cite>${url ? link : label}</cite>`;

@@ -2,6 +2,7 @@
 
 import { capitalize, formatDuration, formatMoment } from '../../core/model/format.js';
 import { localName } from '../../core/model/names.js';
+import { joinNames } from '../../core/model/punctuation.js';
 import { displayName } from '../../core/model/selectors.js';
 import { tidySpaces } from '../../core/texts/names.js';
 import { readMicros } from '../../core/texts/times.js';
@@ -111,10 +112,11 @@ const ARGUMENTS = {
  * @param {StepParts} step
  * @param {string} mainTimer
  * @param {(argument: string) => string} word
+ * @param {string} tag of a language
  * @returns {[string, Values]}
  */
-function splitStep({ verb, arguments: parts, command, groups }, mainTimer, word) {
-  const list = (/** @type {string[]} */ nodes) => nodes.map(word).join(', ');
+function splitStep({ verb, arguments: parts, command, groups }, mainTimer, word, tag) {
+  const list = (/** @type {string[]} */ nodes) => joinNames(nodes.map(word), tag);
   if (REQUESTS.includes(verb)) return ['request', { client: word(parts[0]) }];
   if (groups) return [verb, { groups: groups.map(list).join(' | ') }];
   if (!command) {
@@ -150,7 +152,7 @@ export function labelOfStep(text, { wasm, vocabulary, view }, { tag }) {
     if (arrow) return (arrow === '->' ? link.oneWay : link.bothWays)({ from: nameOf(from), to: nameOf(to) });
     return /^[nc]\d+$/.test(argument) ? nameOf(argument) : wordTimes(argument, { values: {} });
   };
-  const [key, values] = splitStep(step, vocabulary.main_timer ?? '', wordArgument);
+  const [key, values] = splitStep(step, vocabulary.main_timer ?? '', wordArgument, tag);
   const label = /** @type {Record<string, string | Function | undefined>} */ (steps)[key];
   return typeof label === 'function' ? tidySpaces(label(values)) : label;
 }

@@ -23,6 +23,8 @@ export const nameTexts = defineMessages('names', {
   },
   /** The role of a new member that has not heard of its membership yet. */
   joining: 'joining',
+  /** The space bar, in a list of keys. */
+  spaceKey: 'Space',
   join: {
     /** Two sentences, each with its final punctuation. */
     sentences: '{first} {second}',

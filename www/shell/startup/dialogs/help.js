@@ -1,6 +1,7 @@
 // The dialog "Keys and legend": the few keys that everybody needs, and the others folded away.
 
 import { html, render } from 'lit-html';
+import { localKey } from '../../../core/model/names.js';
 import { withTexts } from '../../../core/texts/catalogs.js';
 import { withMarkup } from '../../../core/texts/with-markup.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
@@ -12,13 +13,16 @@ import { helpTexts } from './texts/help.js';
 
 const FOLDED_GROUPS = /** @type {const} */ (['cluster', 'lab', 'presenting']);
 
-/** @param {Record<string, string>} descriptions by command */
-const keyList = (descriptions) =>
+/**
+ * @param {Record<string, string>} descriptions by command
+ * @param {string} tag of a language
+ */
+const keyList = (descriptions, tag) =>
   html`<dl class="key-list">
     ${Object.entries(descriptions).map(
       ([command, description]) =>
         html`<div>
-          <dt>${keyLabels(command).map((label) => html`<kbd>${label}</kbd> `)}</dt>
+          <dt>${keyLabels(command).map((label) => html`<kbd>${localKey(label, tag)}</kbd> `)}</dt>
           <dd>${description}</dd>
         </div>`,
     )}
@@ -49,12 +53,12 @@ export function openHelp(host, app) {
   };
   render(
     html`<p>${texts.introduction}</p>
-      ${keyList(texts.keys.basics)}
+      ${keyList(texts.keys.basics, language.tag)}
       ${FOLDED_GROUPS.map(
         (group) =>
           html`<details>
             <summary>${texts.groups[group]}</summary>
-            ${keyList(texts.keys[group])}
+            ${keyList(texts.keys[group], language.tag)}
           </details>`,
       )}
       <details @toggle=${() => app.load(loadLegend)}>

@@ -9,6 +9,7 @@ export const bookTexts = defineMessages('course', {
   hint: `First press “{button}”. Then click or tap a server to open its menu. With the keyboard, go to a server with \
 Tab, and press Enter. The right arrow shows what happens next.`,
   lesson: 'Lesson {number}',
+  titledLesson: 'Lesson {number}: {title}',
   minutes: 'about {minutes} minutes',
   figure: 'Figure {number} of {total}',
   /** What a screen reader calls the figure beside a lesson’s title. */

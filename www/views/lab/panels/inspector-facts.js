@@ -7,7 +7,7 @@ import { formatDuration, formatMoment } from '../../../core/model/format.js';
 import { jointTallies, nextSlotToCommit } from '../../../core/model/membership.js';
 import { localName } from '../../../core/model/names.js';
 import { labelText, messageKindName, roleName, timerName } from '../../../core/model/protocol-words.js';
-import { joinItems } from '../../../core/model/punctuation.js';
+import { joinItems, joinNames } from '../../../core/model/punctuation.js';
 import { displayName, nodeProblem, nodeProblems, tracksCommits } from '../../../core/model/selectors.js';
 import { factName, peerStateName } from '../../../core/model/vocabulary.js';
 import { fieldValue } from '../model/local-facts.js';
@@ -200,7 +200,7 @@ function tallyTemplate(card, { slot }, tag) {
   }
   if (!tally) return nothing;
   const { granted, refused, needed, voters } = tally;
-  const list = (/** @type {string[]} */ ids) => joinItems(ids, tag) || texts.nobody;
+  const list = (/** @type {string[]} */ ids) => joinNames(ids, tag) || texts.nobody;
   return html`<p>${texts.tally({ granted: list(granted), refused: list(refused), needed, total: voters.length })}</p>`;
 }
 

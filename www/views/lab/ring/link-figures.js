@@ -3,7 +3,7 @@
 import { linkDifferences, linkLabel, thingKey } from '../../../core/model/labels.js';
 import { jointMembers } from '../../../core/model/membership.js';
 import { listCuts } from '../../../core/model/partitions.js';
-import { joinItems } from '../../../core/model/punctuation.js';
+import { joinItems, joinNames } from '../../../core/model/punctuation.js';
 import { ringTexts } from '../texts/ring.js';
 import { FONT_SIZE, drawCut, drawText } from './figures.js';
 import { RIM_WIDTH, curveBetween, outlinePath, ringCenter, round, routeBetween } from './geometry.js';
@@ -27,7 +27,7 @@ export function partitionFigure(ids, number, layout, tag) {
   return {
     key: `partition ${ids[0]}`,
     classes: `partition partition-${number % 4}`,
-    label: ringTexts(tag).partition({ servers: joinItems(ids, tag), count: ids.length }),
+    label: ringTexts(tag).partition({ servers: joinNames(ids, tag), count: ids.length }),
     x: 0,
     y: 0,
     draw: () => [['path', { d: path }]],

@@ -7,4 +7,6 @@ export const citationTexts = defineMessages('citation', {
   /** The titles in references such as "Raft Figure 2" and "dissertation §4.2". */
   figure: 'Figure {number}',
   dissertation: 'dissertation',
+  /** The paper that defines linearizability. */
+  herlihyAndWing: 'Herlihy and Wing 1990',
 });
