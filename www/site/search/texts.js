@@ -47,6 +47,7 @@ export const searchTexts = defineMessages('search', {
     heartbeat: 'heartbeat message',
     learner: 'non-voting member',
     lease: 'leader lease',
+    majority: 'more than half',
     partition: 'network partition, netsplit',
     replicate: 'log replication',
     stale: 'stale read',
