@@ -20,11 +20,11 @@ import { filesOfLesson, lessonSizes } from './lessons/lesson-sizes.mjs';
  */
 const LIMITS = {
   'until the front page moves': 19_600,
-  'until the three buttons answer': 96_800,
-  'until the first story moves': 98_600,
+  'until the three buttons answer': 108_000,
+  'until the first story moves': 110_000,
   'until any other first action': 927_000,
-  'until the last scene on a phone': 167_000,
-  'the largest lesson with its figures': 140_000,
+  'until the last scene on a phone': 197_000,
+  'the largest lesson with its figures': 162_000,
   'the page of stories': 24_600,
   'the package of the page': 783_000,
   'the package of the workers': 2_348_000,

@@ -61,6 +61,7 @@ function printProgress(rows) {
   for (const { name, translated, stale, missing } of [header, ...rows, total]) {
     console.log([name.padEnd(width), ...[translated, stale, missing].map((cell) => `${cell}`.padStart(10))].join('  '));
   }
+  if (total.stale > 0) console.log('Stale messages are marked "fuzzy". Correct each, and remove that mark.');
 }
 
 /**

@@ -19,7 +19,7 @@ test('More leads to the languages, with a note on who has translated them', asyn
   await openPage(page, '?story=election');
   await chooseInBar(page, 'Language…');
   const dialog = page.getByRole('dialog', { name: 'Language' });
-  await expect(dialog).toContainText('Language models made the translations');
+  await expect(dialog).toContainText('Language models made the German and Chinese translations');
   await expect(dialog.getByRole('link')).toHaveAttribute('href', './docs/teaching/translating.html');
   await dialog.getByRole('button', { name: 'Deutsch' }).click();
   await expect(page.locator('.sentence')).toContainText('Fünf Server');

@@ -52,20 +52,15 @@ function parseFile(tag, catalog) {
   const path = poPath(tag, catalog);
   if (!existsSync(path)) return undefined;
   try {
-    const bytes = readFileSync(path);
-    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path));
     return po.parse(text, { validation: true });
   } catch (error) {
     const isBadEncoding = /** @type {NodeJS.ErrnoException} */ (error).code === 'ERR_ENCODING_INVALID_ENCODED_DATA';
-    const problem = isBadEncoding ? 'it is not UTF-8. Save it as UTF-8.' : /** @type {Error} */ (error).message;
+    const { message } = /** @type {Error} */ (error);
+    const withHint = message.replace(/(End-of-line within string at line \d+)\..*/, '$1. Is its closing " missing?');
+    const problem = isBadEncoding ? 'it is not UTF-8. Save it as UTF-8.' : withHint;
     throw new Error(`cannot read ${poName(tag, catalog)}: ${problem}`, { cause: error });
   }
-}
-
-/** Windows programs can save text as UTF-16, with a byte order mark. @param {Buffer} bytes */
-function encodingOf([first, second]) {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
 
 /** @param {string | undefined} previous the lines that start with `#|` */

@@ -20,6 +20,7 @@ export const narrationTexts = defineMessages('narration', {
 
   // Faults and repairs.
   crashed: '{who} crashes.',
+  /** `plainRole` is the word for leader, primary or coordinator. */
   'leader-crashed': 'The {plainRole} {who} crashes.',
   'several-crashed': '{nodes} crash.',
   restarted: '{who} restarts with what is on its disk.',

@@ -76,7 +76,7 @@ export const helpTexts = defineMessages('help', {
   },
   language: 'Language',
   translations: {
-    text: 'Language models made the translations, so they may have mistakes. The manual explains {link}.',
+    text: 'Language models made the German and Chinese translations, so they may have mistakes. The manual explains {link}.',
     link: 'how to correct them',
   },
 });
