@@ -53,7 +53,8 @@ function parseFile(tag, catalog) {
   if (!existsSync(path)) return undefined;
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path));
-    return po.parse(text, { validation: true });
+    // With lone carriage returns, the parser would take the whole file for a comment, and an update would empty it.
+    return po.parse(text.replace(/\r\n?/g, '\n'), { validation: true });
   } catch (error) {
     const isBadEncoding = /** @type {NodeJS.ErrnoException} */ (error).code === 'ERR_ENCODING_INVALID_ENCODED_DATA';
     const { message } = /** @type {Error} */ (error);
