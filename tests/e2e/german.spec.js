@@ -4,11 +4,13 @@ import { expect, expectAccessible, test } from './fixtures.js';
 import { skipQuestions } from './folds.js';
 import { openPage, waitUntilReady } from './page.js';
 import { isLessonCurrent } from '../../tools/lessons/lesson-translations.mjs';
+import { CAPTIONS, isTranslated, skipUnlessTranslated } from './translated.js';
 
 const sentence = (page) => page.locator('.sentence');
 
 test('a German lesson answers in German, and counts in the English list, too', async ({ page }) => {
   test.skip(!(await isLessonCurrent('de', 'majority')), 'the lesson is English until its translation is updated');
+  skipUnlessTranslated('de', 'course', 'stories', 'scene-table', 'protocol-words');
   await page.goto('/learn/de/majority.html');
   await skipQuestions(page);
   const question = page.locator('fieldset[data-question]').first();
@@ -29,6 +31,7 @@ test('a German lesson answers in German, and counts in the English list, too', a
 });
 
 test('an exercise is the same in both languages', async ({ page }) => {
+  skipUnlessTranslated('de', 'course', 'exercises', 'names');
   await page.goto('/learn/de/practice.html?kind=who-can-win&level=2&seed=7');
   await page.getByRole('checkbox', { name: 'n1' }).check();
   await page.getByRole('button', { name: 'Prüfen' }).click();
@@ -38,6 +41,7 @@ test('an exercise is the same in both languages', async ({ page }) => {
 });
 
 test('?lang=de shows a German stage, also for what the user does', async ({ page }) => {
+  skipUnlessTranslated('de', ...CAPTIONS, 'page', 'stage', 'stories');
   await openPage(page, '?lang=de&view=stage&story=election');
   await expect(page.locator('html')).toHaveAttribute('lang', 'de');
   await expect(sentence(page)).toContainText('Fünf Server');
@@ -55,8 +59,11 @@ test.describe('in a German browser', () => {
   test('the first visit is German, unless the address says otherwise', async ({ page }) => {
     await page.goto('/');
     await waitUntilReady(page);
-    await expect(page.getByText('Wie sich fünf Server')).toBeVisible();
-    await expect(page.locator('.callout')).toContainText('Der Leader stürzt ab');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+    if (isTranslated('de', 'front-page', 'page', 'site', 'stories')) {
+      await expect(page.getByText('Wie sich fünf Server')).toBeVisible();
+      await expect(page.locator('.callout')).toContainText('Der Leader stürzt ab');
+    }
     await openPage(page, '?lang=en');
     await expect(page.getByText('How five servers')).toBeVisible();
   });

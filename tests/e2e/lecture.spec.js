@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, expectAccessible, test } from './fixtures.js';
 import { chooseInBar, openPage, readView, stepScene, waitForSceneEnd, waitUntilReady } from './page.js';
+import { isTranslated } from './translated.js';
 
 const sentence = (page) => page.locator('.sentence');
 const card = (page) => page.locator('.lecture-card');
@@ -171,7 +172,9 @@ test('the scene before a question does not say how many votes are needed', async
 
 test('an experiment opens on the front page in a second tab, in the language of the lecture', async ({ page }) => {
   await openPage(page, '?view=stage&lecture=how_raft_works&lang=de');
-  await expect(page.locator('.lecture-card h1')).toHaveText('Wie Raft funktioniert');
+  await expect(page.locator('.lecture-card h1')).toHaveText(
+    isTranslated('de', 'stories') ? 'Wie Raft funktioniert' : /Raft/,
+  );
   const [tab] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('Shift+E')]);
   await expect(tab.locator('html')).toHaveAttribute('data-front-page');
   await expect(tab.locator('html')).toHaveAttribute('lang', 'de');

@@ -5,6 +5,7 @@ import { filesOfLesson, lessonSizes } from '../../tools/lessons/lesson-sizes.mjs
 import { expect, expectAccessible, test } from './fixtures.js';
 import { skipQuestions } from './folds.js';
 import { isLessonCurrent } from '../../tools/lessons/lesson-translations.mjs';
+import { skipUnlessTranslated } from './translated.js';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
@@ -186,6 +187,7 @@ test('a lesson opens on a figure that plays up to its first question, unless the
 
 test('a lesson ends with a link that switches its rule off', async ({ page }) => {
   test.skip(!(await isLessonCurrent('de', 'figure-8')), 'the lesson is English until its translation is updated');
+  skipUnlessTranslated('de', 'break-it');
   await page.goto('/learn/de/figure-8.html');
   const link = page.locator('.switches li a').first();
   const name = await link.textContent();

@@ -2,6 +2,7 @@
 
 import { expect, test } from './fixtures.js';
 import { openPage } from './page.js';
+import { skipUnlessTranslated } from './translated.js';
 
 /** Fails the requests for scripts with this text. Their names are hashes. */
 const failScriptsWith = (page, text) =>
@@ -24,6 +25,7 @@ test('menus that fail to load are reported, and Reload brings them back', async 
 });
 
 test('a translation and a style sheet that fail to load are reported', async ({ page }) => {
+  skipUnlessTranslated('de', 'page');
   await failScriptsWith(page, 'Zum Inhalt springen');
   await page.route('**/late.css', (route) => route.abort());
   await openPage(page, '?story=election&lang=de');

@@ -2,12 +2,14 @@
 
 import { expect, test } from './fixtures.js';
 import { chooseInBar, openDocument, openPage } from './page.js';
+import { isTranslated } from './translated.js';
 
 test('the first Tab offers to skip the header, which leads to the figure and keeps the URL', async ({ page }) => {
-  await openPage(page, '?story=election&lang=de');
+  const [tag, name] = isTranslated('de', 'page') ? ['de', 'Zum Inhalt springen'] : ['en', 'Skip to the content'];
+  await openPage(page, `?story=election&lang=${tag}`);
   const url = page.url();
   await page.keyboard.press('Tab');
-  const link = page.getByRole('link', { name: 'Zum Inhalt springen' });
+  const link = page.getByRole('link', { name });
   await expect(link).toBeFocused();
   await expect(link).toBeInViewport();
   await page.keyboard.press('Enter');
@@ -22,7 +24,8 @@ test('More leads to the languages, with a note on who has translated them', asyn
   await expect(dialog).toContainText('Language models made the German and Chinese translations');
   await expect(dialog.getByRole('link')).toHaveAttribute('href', './docs/teaching/translating.html');
   await dialog.getByRole('button', { name: 'Deutsch' }).click();
-  await expect(page.locator('.sentence')).toContainText('Fünf Server');
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+  if (isTranslated('de', 'stories')) await expect(page.locator('.sentence')).toContainText('Fünf Server');
 });
 
 const server = (page, id) => page.locator('.stage').getByRole('button', { name: new RegExp(`^${id},`) });

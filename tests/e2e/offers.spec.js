@@ -2,6 +2,7 @@
 
 import { expect, test } from './fixtures.js';
 import { goToPlace, waitUntilReady } from './page.js';
+import { isTranslated } from './translated.js';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -17,10 +18,11 @@ for (const [device, viewport] of [
     // The simulation never arrives.
     await page.route('**/raft_bg.wasm', () => {});
     await page.goto('/?story=election&scene=5&lang=de', { waitUntil: 'domcontentloaded' });
-    await expect(page.locator('.bar-position')).toHaveText('5 von 6');
+    await expect(page.locator('.bar-position')).toHaveText(isTranslated('de', 'stage') ? '5 von 6' : /5.*6/);
     const before = await inBar(page, 'back').boundingBox();
     await inBar(page, 'next').click();
-    await expect(offers(page)).toHaveText([/^Nächste Geschichte/, /^Lektion 3/]);
+    await expect(offers(page)).toHaveCount(2);
+    if (isTranslated('de', 'site')) await expect(offers(page)).toHaveText([/^Nächste Geschichte/, /^Lektion 3/]);
     await expect(offers(page).first()).toHaveAttribute('href', '?story=higher_term&lang=de');
     expect(await inBar(page, 'back').boundingBox()).toEqual(before);
     const sentence = await page.locator('.sentence').boundingBox();

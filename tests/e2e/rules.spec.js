@@ -3,6 +3,7 @@
 
 import { expect, expectAccessible, test } from './fixtures.js';
 import { openDocument, openPage } from './page.js';
+import { skipUnlessTranslated } from './translated.js';
 
 const lit = (page) => page.locator('.rules [aria-current="step"]');
 
@@ -58,6 +59,7 @@ test('the causes follow the scene and lead to their events, and the last rule st
 });
 
 test('a phone shows the lit rule whole, although it is among the longest', async ({ page }) => {
+  skipUnlessTranslated('de', 'page', 'stage', 'why', 'rules');
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, '?story=partition&scene=6&lang=de');
   await page.getByRole('button', { name: 'Warum?', exact: true }).click();
@@ -66,6 +68,7 @@ test('a phone shows the lit rule whole, although it is among the longest', async
 });
 
 test('a figure has the rules in its language without the simulation, and keeps its ratio', async ({ page }) => {
+  skipUnlessTranslated('de', 'stage', 'rules');
   await page.setViewportSize({ width: 900, height: 900 });
   const requests = [];
   page.on('request', (request) => requests.push(request.url()));

@@ -5,6 +5,7 @@ import { currentName } from '../../www/teaching/course/progress.js';
 import { releasedFiles } from '../../www/test/released-files.js';
 import { expect, test } from './fixtures.js';
 import { openPage, readSession, readView, stepScene, waitUntilReady } from './page.js';
+import { isTranslated } from './translated.js';
 
 async function store(page, values) {
   await page.goto('/learn/');
@@ -157,7 +158,8 @@ for (const { release, text } of releasedFiles('addresses.txt')) {
 
 test('links, lectures and stored values of a newer version are refused', async ({ page }) => {
   await openPage(page, '?story=partition&format=2&scene=3&lang=de');
-  await expect(page.locator('.stage-message')).toContainText('Dieser Link stammt von einer neueren Version');
+  const refusal = isTranslated('de', 'files') ? 'Dieser Link stammt von einer neueren Version' : /version/i;
+  await expect(page.locator('.stage-message')).toContainText(refusal);
   await page.route('**/lectures/your_file.toml', (route) => route.fulfill({ body: 'format = 4\n' }));
   await openPage(page, '?lecture=your_file');
   await expect(page.locator('.stage-message')).toContainText('A newer version of this page wrote this lecture');

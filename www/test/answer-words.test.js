@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { explain } from '../core/session/explain.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
+import { violationValues } from '../core/texts/violations.js';
 import { reasonFor } from '../views/story/quiz.js';
 import { wordAnswer } from '../views/why/answer.js';
 import { withTranslatedNames } from '../views/why/page-words.js';
@@ -11,6 +12,7 @@ import { labelOf, questionsAt } from '../views/why/questions.js';
 import { whyTexts } from '../views/why/texts/why.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { openStage, textOf } from './stories.js';
+import { ANSWERS, CLAIMS, isTranslated, needs } from './translated.js';
 
 const GERMAN = await loadLanguage('de');
 const LANGUAGES = [ENGLISH, GERMAN];
@@ -45,10 +47,11 @@ function assertNone(pattern, someLines = lines) {
 test('no answer calls a server by an ID that is not on screen', () => {
   const named = lines.filter(({ hasNames }) => hasNames);
   assertNone(/\bn\d/, named);
-  assertNone(
-    /\b(?:acceptor|leader|replica) \d/,
-    named.filter(({ language }) => language === GERMAN),
-  );
+});
+
+test('no German answer has the English name of a server', needs('de', ...ANSWERS), () => {
+  const named = lines.filter(({ hasNames, language }) => hasNames && language === GERMAN);
+  assertNone(/\b(?:acceptor|leader|replica) \d/, named);
 });
 
 test('no answer quotes a step of a script', () => {
@@ -75,14 +78,17 @@ test('each step has the words of its button', async () => {
     const sentences = wordClaim(session, { kind: 'schedules-agree', values, text: `After \`${step}\`, all is well.` });
     return sentences.map((sentence) => /[“„](.*)[”“]/.exec(sentence)?.[1]);
   };
-  assert.deepEqual(word('heal n1--n3'), ['Heal link between n1 and n3', 'Verbindung zwischen n1 und n3 reparieren']);
-  assert.deepEqual(word('heal c1->n3'), [
-    'Heal link from client 1 to n3',
-    'Verbindung von Client 1 nach n3 reparieren',
-  ]);
-  assert.deepEqual(word('timeout n3'), ['Fire election timer on n3', 'Wahl-Timer von n3 ablaufen lassen']);
-  assert.deepEqual(word('tell n1 transfer n2'), ['Transfer leadership to n2', 'n2 zum Leader machen']);
-  assert.deepEqual(word('set election 1.5s..3s'), ['Set election to 1.5 s–3 s', 'election auf 1.5 s–3 s setzen']);
+  const hasGerman = isTranslated('de', ...ANSWERS);
+  for (const [step, english, german] of [
+    ['heal n1--n3', 'Heal link between n1 and n3', 'Verbindung zwischen n1 und n3 reparieren'],
+    ['heal c1->n3', 'Heal link from client 1 to n3', 'Verbindung von Client 1 nach n3 reparieren'],
+    ['timeout n3', 'Fire election timer on n3', 'Wahl-Timer von n3 ablaufen lassen'],
+    ['tell n1 transfer n2', 'Transfer leadership to n2', 'n2 zum Leader machen'],
+    ['set election 1.5s..3s', 'Set election to 1.5 s–3 s', 'election auf 1.5 s–3 s setzen'],
+  ]) {
+    assert.equal(word(step)[0], english);
+    if (hasGerman) assert.equal(word(step)[1], german);
+  }
 
   const steps = `until 1s, deliver n1->n2#1, drop n1->c1#2.1, duplicate n1->n2#1, delay n1->n2#1 200ms, flush n1, wake c1,
     timeout n1 heartbeat, crash n1, tear n1, start n6, restart n1, pause n1, resume n1, resume, cut all, cut n1->n2, heal,
@@ -93,7 +99,7 @@ test('each step has the words of its button', async () => {
     tell n1 remove n4, tell n1 members n1 n2 learners n3 stay, tell n1 leave, tell n1 cancel, tell n1 force-new-cluster`;
   for (const step of steps.split(/,\s+/)) {
     const [english, german] = word(step);
-    assert.notEqual(english, german, step);
+    if (hasGerman) assert.notEqual(english, german, step);
     assert.doesNotMatch(`${english} ${german}`, /undefined|--|->|#|\bc\d|\d[mu]?s\b| {2}/, step);
   }
 });
@@ -107,20 +113,21 @@ test('keys and values stay as they are, even if they look like a step, a time or
   }
 });
 
-test('the reason of a quiz has the names on screen', async () => {
+test('the reason of a quiz has the names on screen', needs('de', ...CLAIMS), async () => {
   const { session } = await openStage(`protocol = "multi_paxos"\nscript = '''\ntimeout n4\nsettle\n'''`);
   await session.seekTime(100_000);
   const question = session.grade('ask "Does L1 lead?" leader n4');
   assert.match(reasonFor(question, 0, GERMAN.translate), /^Leader 1 /);
 });
 
-test('German says what has broken a guarantee, in the answer and on the stage', async () => {
+test('German says what has broken a guarantee, in the answer and on the stage', needs('de', ...ANSWERS), async () => {
   const { session, scenes, move } = await openStage(textOf('forgotten_vote'));
   await move(() => scenes.goTo(6));
   const [headline, guarantee] = linesOf(explain(session, 'violation'), session, GERMAN);
   assert.match(headline, /n2 stimmt für n3 in Amtszeit 1, hat aber schon für n1 gestimmt\.$/);
   assert.match(guarantee, /höchstens einen Kandidaten/);
 
-  const values = { invariant: 'election-safety', text: 'n1 and n3 both lead term 1' };
+  const violation = { text: 'English', kind: 'two-leaders', values: { other: 'n1', node: 'n3', term: 1 } };
+  const values = { invariant: 'election-safety', ...violationValues(violation) };
   assert.match(GERMAN.translate('', { kind: 'broken', values }), /: n1 und n3 führen beide Amtszeit 1\.$/);
 });

@@ -7,6 +7,7 @@ import { CLAIM_FACTS } from '../core/texts/claim-facts.js';
 import { loadLanguage } from '../core/texts/languages.js';
 import { pageNames } from '../core/texts/names.js';
 import { translateClaim } from '../views/why/claim-words.js';
+import { CLAIMS, needs } from './translated.js';
 
 const german = await loadLanguage('de');
 const chinese = await loadLanguage('zh-Hans');
@@ -35,7 +36,7 @@ test('a claim stays English as a whole if a part of it has no translation', () =
   assert.equal(word(german, 'rule', { name: '' }), 'English.');
 });
 
-test('a claim that an earlier release stored lacks some values', () => {
+test('a claim that an earlier release stored lacks some values', needs('de', ...CLAIMS), () => {
   const values = { node: 'n1', slot: 2, needed: 2, voters: ['n1', 'n2', 'n3'], have: ['n1'] };
   assert.equal(
     word(german, 'copies-missing', values),
@@ -44,7 +45,7 @@ test('a claim that an earlier release stored lacks some values', () => {
   );
 });
 
-test('Chinese has spaces around IDs, but not around Chinese names, quotations or between sentences', () => {
+test('Chinese has spaces around IDs, and nowhere else', needs('zh-Hans', ...CLAIMS, 'stage'), () => {
   assert.equal(word(chinese, 'follows', { node: 'n1', leader: 'n2' }), 'n1 认为 n2 是领导者。');
   assert.equal(word(chinese, 'follows', { node: 'replica 1', leader: 'leader 2' }), '副本 1 认为领导者 2 是领导者。');
   const claims = ['down', 'paused'].map((kind) => ({ kind, values: { nodes: ['n1'] } }));
@@ -52,7 +53,7 @@ test('Chinese has spaces around IDs, but not around Chinese names, quotations or
   assert.equal(pageNames('向 c1 发送 `heal` 之后', chinese), '向客户端 1 发送“heal”之后');
 });
 
-test('the cause that an experiment has found is worded from its faults', () => {
+test('the cause that an experiment has found is worded from its faults', needs('de', ...CLAIMS, 'experiments'), () => {
   const crash = (node, at, sustains = false) => ({ kind: 'crashes', values: { node, at, sustains } });
   const isolation = { kind: 'event', values: { event: 'isolated', node: 'n2', at: '250.4ms', sustains: false } };
   const result = { agreed: 4, failing: 4, schedules: 5, why: 'leads-at', node: 'n3', at: '2s' };

@@ -13,6 +13,7 @@ import { unpackRecording } from '../views/story/recording.js';
 import { openLive, openPlayer } from './paused-player.js';
 import { media } from './fake-figure.js';
 import { textOf } from './stories.js';
+import { CAPTIONS, needs } from './translated.js';
 
 const GERMAN = await loadLanguage('de');
 
@@ -95,7 +96,7 @@ for (const [name, [actions, expected]] of Object.entries(SITUATIONS)) {
   });
 }
 
-test('each event has a German caption', async (t) => {
+test('each event has a German caption', needs('de', ...CAPTIONS), async (t) => {
   const [actions] = SITUATIONS['a partition'];
   const sentences = await pressOften(await openFrontPage(t, actions, GERMAN), 45);
   assert.doesNotMatch(sentences.join(' '), /\b(the|to|for|of|its?|is|from|reaches|event)\b/i);

@@ -9,6 +9,7 @@ import { Session } from '../core/session/session.js';
 import { MAX_LETTERS, electionLines, entryLines } from '../teaching/lecture/answers.js';
 import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
+import { CLAIMS, needs } from './translated.js';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url));
 
@@ -175,21 +176,25 @@ for (const [tag, verdict, reason, election] of [
   ['en', /can still be overwritten: n5/, /from term 2, and a leader/, /^n1: yes\. n1 leads/],
   ['de', /kann noch überschrieben werden: n5/, /aus Amtszeit 2, und ein Leader/, /^n1: ja\. n1 ist Leader/],
 ]) {
-  test(`${tag}: a lecture has room for the verdict on an entry and for its reason, and for each candidate`, async () => {
-    const { session } = await ask(figure8);
-    const language = await loadLanguage(tag);
-    const text = entryLines(explain(session, 'entry 2'), language).join('');
-    assert.match(text, verdict);
-    assert.match(text, reason);
-    assert.ok(text.length <= MAX_LETTERS);
-    const lines = electionLines(explain(session, 'elections').claims, language);
-    assert.deepEqual(
-      lines.slice(0, 5).map((line) => line.slice(0, 2)),
-      ['n1', 'n2', 'n3', 'n4', 'n5'],
-    );
-    assert.match(lines[0], election);
-    assert.match(lines[3], /n\d, n\d (refuse, too|lehnen ab)\.$/);
-  });
+  test(
+    `${tag}: a lecture has room for an entry’s verdict and each candidate`,
+    needs(tag, ...CLAIMS, 'lecture'),
+    async () => {
+      const { session } = await ask(figure8);
+      const language = await loadLanguage(tag);
+      const text = entryLines(explain(session, 'entry 2'), language).join('');
+      assert.match(text, verdict);
+      assert.match(text, reason);
+      assert.ok(text.length <= MAX_LETTERS);
+      const lines = electionLines(explain(session, 'elections').claims, language);
+      assert.deepEqual(
+        lines.slice(0, 5).map((line) => line.slice(0, 2)),
+        ['n1', 'n2', 'n3', 'n4', 'n5'],
+      );
+      assert.match(lines[0], election);
+      assert.match(lines[3], /n\d, n\d (refuse, too|lehnen ab)\.$/);
+    },
+  );
 }
 
 test('a lecture does not call a discarded entry committed because its replacement is', async () => {

@@ -1,16 +1,18 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
+import { linkLabel, nodeLabel } from '../core/model/labels.js';
 import { Session } from '../core/session/session.js';
 import { recordings } from '../pkg/recordings/index.js';
 import { Scenes } from '../views/story/scenes.js';
 import { reasonFor } from '../views/story/quiz.js';
 import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
+import { CAPTIONS, CLAIMS, isTranslated, needs } from './translated.js';
 
 const readRecorded = async (path) => JSON.parse(await readFile(`www/pkg/recordings/${path}`, 'utf8'));
 
-test('so has every answer to a question', async () => {
+test('every answer to a question has a German reason', needs('de', ...CLAIMS, 'stories', 'generated'), async () => {
   const { translate } = await loadLanguage('de');
   const stories = await Promise.all(Object.keys(recordings).map((name) => readRecorded(`${name}.json`)));
   const questions = stories.flatMap(({ scenes }) => scenes.flatMap(({ question }) => question ?? []));
@@ -29,19 +31,16 @@ test('the recording of a story comes with the same German as a live cluster', as
   for (const file of Object.keys(recordings)) {
     const [recording, german] = await Promise.all([`${file}.json`, `de/${file}.de.json`].map(readRecorded));
     const own = new Map(Object.entries(german));
+    const recorded = (text) => own.get(text) ?? text;
     for (const { sentence, question } of recording.scenes) {
-      assert.equal(own.get(sentence), translate(sentence));
+      assert.equal(recorded(sentence), translate(sentence));
       for (const at of question?.choices.keys() ?? [])
-        assert.equal(
-          reasonFor(question, at, (text) => own.get(text)),
-          reasonFor(question, at, translate),
-          file,
-        );
+        assert.equal(reasonFor(question, at, recorded), reasonFor(question, at, translate), file);
     }
   }
 });
 
-test('a reason is translated by its claims, whatever its English is', async () => {
+test('a reason is translated by its claims, whatever its English is', needs('de', ...CLAIMS), async () => {
   const { translate } = await loadLanguage('de');
   const refusal = { event: 'vote-refused', node: 'n3', who: 'n2', candidate: 'n3', why: 'log-empty' };
   for (const [kind, values, german] of [
@@ -57,7 +56,7 @@ test('a reason is translated by its claims, whatever its English is', async () =
   assert.equal(reasonFor({ choices: [{ reason: 'Stored without claims.' }] }, 0, translate), 'Stored without claims.');
 });
 
-test('a scene that an event tells, and a refusal, are translated whatever their English is', async () => {
+test('a scene’s event and a refusal are translated by their kinds', needs('de', ...CAPTIONS), async () => {
   const { translate } = await loadLanguage('de');
   const session = new Session(wasm, {});
   const scenes = new Scenes(session);
@@ -73,20 +72,37 @@ test('a scene that an event tells, and a refusal, are translated whatever their 
   await session.start({ protocol: 'multi_paxos' });
   scenes.resetIfOutdated();
   assert.equal(await tell('cut n1->n2'), 'Die Verbindung von Acceptor 1 nach Acceptor 2 ist getrennt.');
-  assert.equal(translate('acceptor, ballot 1.2'), 'Acceptor, Ballot 1.2');
   session.close();
 });
 
-test('a translation says the same with other names and numbers; other languages stay English', async () => {
-  const { translate } = await loadLanguage('de-CH');
-  assert.equal(translate('The leader crashes.'), 'Der Leader stürzt ab.');
-  assert.equal(translate('link between n1 and n4'), 'Verbindung zwischen n1 und n4');
+test('a regional tag gets its language; a user’s own words and other languages stay English', async () => {
+  const { tag, translate } = await loadLanguage('de-CH');
+  assert.equal(tag, 'de');
+  if (isTranslated('de', 'stories')) assert.equal(translate('The leader crashes.'), 'Der Leader stürzt ab.');
   assert.equal(translate('My own sentence about n2. And one more.'), 'My own sentence about n2. And one more.');
   assert.equal((await loadLanguage('fr')).tag, 'en');
 });
 
-test('the buttons that change the cluster fit into a wide bar and into that of a phone', async () => {
-  const { texts } = await loadLanguage('de');
-  for (const { label: wide, short: narrow } of Object.values(texts.things))
-    assert.ok(wide.length <= 19 && narrow.length <= 9, wide);
-});
+test(
+  'a label says the same with other names and numbers',
+  needs('de', 'labels', 'names', 'protocol-words'),
+  async () => {
+    const session = new Session(wasm, {});
+    assert.match(linkLabel('n1', 'n4', session.view, 'de'), /^Verbindung zwischen n1 und n4/);
+    await session.start({ protocol: 'multi_paxos' });
+    const [card] = session.view.nodes;
+    const promised = { ...card, node: { ...card.node, epoch: { text: '1.2' } } };
+    assert.match(nodeLabel(promised, session.vocabulary, 'de'), /Acceptor, Ballot 1\.2/);
+    session.close();
+  },
+);
+
+test(
+  'the buttons that change the cluster fit into a wide bar and into that of a phone',
+  needs('de', 'stage'),
+  async () => {
+    const { texts } = await loadLanguage('de');
+    for (const { label: wide, short: narrow } of Object.values(texts.things))
+      assert.ok(wide.length <= 19 && narrow.length <= 9, wide);
+  },
+);

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
 import { openStage, textOf } from './stories.js';
+import { isTranslated } from './translated.js';
 
 const historyOf = (logs) => wasm.history_of_logs(wasm.read_logs(logs).scenario);
 
@@ -26,14 +27,18 @@ test('a history plays to its end on the stage, and each caption has a translatio
   const typed = ['3 3 3 / 3 / 5', '1 / 1 / 1 / 2 / 3', '1 1 / 1 / 1'];
   for (const story of [wasm.history_of_logs(textOf('figure_7')), ...typed.map(historyOf)]) {
     const { session, scenes, move } = await openStage(story);
-    const texts = [session.scenario.title, session.scenario.story, scenes.current.sentence];
+    const texts = [scenes.current.sentence];
     while (!scenes.isOver) {
       await move(() => scenes.next());
       texts.push(scenes.current.sentence);
     }
     assert.match(texts.at(-1), /have the given logs/);
-    for (const sentence of texts.flatMap((text) => text.split(/(?<=\.) /)))
-      assert.notEqual(translate(sentence), sentence);
+    // A caption is matched sentence by sentence, and the description as a whole.
+    const sentences = texts.flatMap((text) => text.split(/(?<=\.) /));
+    const untranslated = [session.scenario.title, session.scenario.story, ...sentences].filter(
+      (text) => translate(text) === text,
+    );
+    if (isTranslated('de', 'generated')) assert.deepEqual(untranslated, []);
     session.close();
   }
 });

@@ -8,6 +8,7 @@ import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
 import { thingLabel } from '../core/model/labels.js';
 import { wasm } from './packages.js';
+import { isTranslated } from './translated.js';
 
 const takeStep = (session) => session.travel('event', 0, '', Infinity);
 const apply = (session, ...steps) => steps.forEach((step) => assert.equal(session.apply(step), undefined, step));
@@ -46,13 +47,15 @@ test('the messages of an election and a write say what they are', () => {
   assert.equal(deliver(session, 'c1', 'n1'), 'client 1 asks n1 to store x=5');
 
   const copy = messageOn(session, 'n1', 'n2');
-  assert.deepEqual(headingOf(session, copy, 'de'), {
-    title: 'n1 → n2: eine Kopie von x=5 (Eintrag 2, Amtszeit 1)',
-    facts: 'AppendEntries\nterm: 1, leaderCommit: 0\nprevLogIndex: 1, prevLogTerm: 1\nentries: [x=5]',
-  });
+  if (isTranslated('de', 'labels', 'protocol-words', 'names', 'vocabulary')) {
+    assert.deepEqual(headingOf(session, copy, 'de'), {
+      title: 'n1 → n2: eine Kopie von x=5 (Eintrag 2, Amtszeit 1)',
+      facts: 'AppendEntries\nterm: 1, leaderCommit: 0\nprevLogIndex: 1, prevLogTerm: 1\nentries: [x=5]',
+    });
+    assert.equal(thingLabel(copy, session.view, session.vocabulary, 'de'), 'Kopie von x=5, von n1 an n2, Amtszeit 1');
+  }
   const name = thingLabel(copy, session.view, session.vocabulary);
   assert.equal(name, 'copy of x=5, from n1 to n2, term 1');
-  assert.equal(thingLabel(copy, session.view, session.vocabulary, 'de'), 'Kopie von x=5, von n1 an n2, Amtszeit 1');
 
   assert.equal(deliver(session, 'n1', 'n2'), 'n1 → n2: a copy of x=5 (entry 2, term 1)');
   deliver(session, 'n2', 'n1');

@@ -5,13 +5,14 @@ import { Session } from '../core/session/session.js';
 import { Scenes } from '../views/story/scenes.js';
 import { loadLanguage } from '../core/texts/languages.js';
 import { wasm } from './packages.js';
+import { CAPTIONS, isTranslated } from './translated.js';
 
 const german = await loadLanguage('de');
 
 /** Checks that a scene has a whole sentence in both languages. */
 export function assertWorded({ sentence, event }) {
   const translated = german.translate(sentence, event);
-  assert.notEqual(translated, sentence);
+  if (isTranslated('de', ...CAPTIONS)) assert.notEqual(translated, sentence);
   for (const text of [sentence, translated]) {
     assert.match(text, /^(?:\p{Lu}|[nc]\d|\d).*\.$/u);
     assert.doesNotMatch(text, /[`{}#]|\(s\)|undefined|false/);

@@ -115,7 +115,10 @@ test('the front page leads to the experiments, and says how many there are', () 
 test('a translation keeps its language in links, and marks only titles as English that it lacks', async () => {
   for (const tag of TRANSLATIONS) {
     for (const page of pages.filter((each) => each.tag === tag)) {
-      const opening = linksIn(page).filter(({ pathname, search }) => pathname === '/raft/' && search !== '?lang=en');
+      const switches = LANGUAGES.map((other) => `?lang=${other}`);
+      const opening = linksIn(page).filter(
+        ({ pathname, search }) => pathname === '/raft/' && !switches.includes(search),
+      );
       for (const { searchParams, href } of opening) assert.equal(searchParams.get('lang'), tag, href);
       assert.match(page.html, /hreflang="en">English</);
     }
@@ -132,7 +135,10 @@ test('a translation keeps its language in links, and marks only titles as Englis
 test('chats find a title and a description without the address of the site', () => {
   for (const folder of ['', ...OVERVIEW_PAGES.map((page) => page.folder)]) {
     const html = read(`${folder}index.html`);
-    assert.match(html, /og:title" content="(?!undefined)\w.*\s.*og:description" content="[^"]{50}/, folder);
+    const [, description = ''] =
+      /og:title" content="(?!undefined)\p{L}.*\s.*og:description" content="([^"]*)/u.exec(html) ?? [];
+    // In bytes, because a Chinese character says as much as three letters.
+    assert.ok(Buffer.byteLength(description) >= 50, folder);
     assert.doesNotMatch(html, /og:(image|url)/);
   }
 });

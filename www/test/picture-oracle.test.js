@@ -22,6 +22,7 @@ import { playRandomly } from './random-runs.js';
 import { seededPicker } from './seeded-picker.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { ROOMS } from './stage-boxes.js';
+import { isTranslated } from './translated.js';
 
 const RUNS = Number(process.env.PICTURE_RUNS ?? 9);
 /** As in views/story/scene-facts.js. */
@@ -187,6 +188,8 @@ for (const [kind, { comparisons, mismatches }] of results) {
   test(`each ${kind} is drawn as the simulator has it`, (t) => {
     t.diagnostic(`${comparisons} comparisons`);
     assert.equal(mismatches.length, 0, [`${mismatches.length} mismatches:`, ...mismatches.slice(0, 10)].join('\n'));
+    // How often a label must be shortened depends on its words.
+    if (kind.includes('German') && !isTranslated('de', 'picture')) return;
     assert.ok(comparisons >= MIN_COMPARISONS, `only ${comparisons} comparisons`);
   });
 }

@@ -13,9 +13,9 @@ const IN_PROSE = new RegExp(`[\\p{L}}] (?:${WORDS})(?![\\p{L}=-])|(?<![\\p{L}.-]
 const EXEMPT = [
   /^views\/lab\//,
   // The Lab's dialog for branches.
-  /^core\/dialogs\/branch/,
+  /^core\/dialogs\/(texts\/)?branch/,
   // Console warnings about the attribute `scenario`.
-  /^shell\/embed\/texts\/en\/warnings/,
+  /^shell\/embed\/attribute-warnings/,
 ];
 
 /** Single texts that may use them. */

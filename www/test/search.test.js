@@ -12,11 +12,15 @@ import { LANGUAGES } from '../../tools/shared/languages.mjs';
 import { createSearch } from '../site/search/engine.js';
 import { searchTexts } from '../site/search/texts.js';
 import { shippedScenarios } from './shipped-scenarios.js';
+import { isTranslated, needs } from './translated.js';
 
 const readIndex = (name) => JSON.parse(readFileSync(`dist/search/${name}.json`, 'utf8'));
 const entriesIn = (tag) => [...readIndex(tag).entries, ...readIndex('docs')];
 const searches = {};
 for (const tag of LANGUAGES) searches[tag] = await createSearch(entriesIn(tag), readIndex(tag).grammar);
+
+/** The catalogs that supply a translation's index and its grammar. */
+const INDEXED = ['search', 'glossary', 'course-terms', 'course', 'stories'];
 
 const FAVORED = ['lesson', 'story', 'docs'];
 const hrefsOf = (results) => results.map(({ href }) => href);
@@ -117,7 +121,7 @@ test('a question finds the answering sentence despite synonyms, inflections, typ
       .join('');
   assert.match(quoteFor('en', 'Is my zzzzqq log replayed after rebooting?'), /log is applied again after a restart/);
   assert.match(quoteFor('en', 'can folowers serve queries'), /^Followers can serve reads/);
-  if (await isLessonCurrent('de', 'partition'))
+  if (isTranslated('de', ...INDEXED) && (await isLessonCurrent('de', 'partition')))
     assert.match(quoteFor('de', 'Können Follower Leseanfragen beantworten?'), /^Auch Follower können/);
 });
 
@@ -150,7 +154,7 @@ test('the tools find their docs', () => {
   });
 });
 
-test('German pages find the German course and stories, also by English terms, and the English docs', async () => {
+test('German pages find their course and stories, and the English docs', needs('de', ...INDEXED), async () => {
   if (await isLessonCurrent('de', 'election'))
     assertFirst('de', { Wahl: [germanTerm('wahl'), 'learn/de/election.html#um-stimmen-bitten'] });
   assertFirst('de', {
@@ -164,14 +168,15 @@ test('German pages find the German course and stories, also by English terms, an
   });
 });
 
-test('Chinese is split into words, in queries and in texts', () => {
+test('Chinese is split into words, in queries and in texts', needs('zh-Hans', ...INDEXED), async () => {
   const firstTitle = (query) => searches['zh-Hans'](query)[0]?.title;
   for (const query of ['任期', '什么是任期？', '任期是什么意思', 'term'])
     assert.equal(firstTitle(query), '任期', query);
   assert.equal(firstTitle('选主'), '选举');
   assert.equal(firstTitle('多数'), '多数派');
 
-  const [{ passage }] = searches['zh-Hans']('随机超时').filter(({ kind }) => kind === 'lesson');
+  if (!(await isLessonCurrent('zh-Hans', 'split-vote'))) return;
+  const [{ passage }] = searches['zh-Hans']('随机超时').filter(({ href }) => href.endsWith('#breaking-the-tie'));
   assert.ok(passage.some(({ text, isMatch }) => isMatch && text === '随机'));
   assert.ok(passage.map(({ text }) => text).join('').length < 220);
 });

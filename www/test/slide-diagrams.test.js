@@ -11,6 +11,7 @@ import { TRANSITIONS } from '../teaching/diagrams/roles.js';
 import { diagramTexts } from '../teaching/diagrams/texts.js';
 import { ROLE_MARK } from '../views/stage/role-marks.js';
 import { wasm } from './packages.js';
+import { isTranslated } from './translated.js';
 
 const readScenes = async (story) => (await readRecording('www', story)).scenes;
 const roleOf = ({ mark }) => Object.keys(ROLE_MARK).find((role) => ROLE_MARK[role] === mark);
@@ -38,15 +39,16 @@ for (const tag of LANGUAGES) {
       const spoken = textsIn(html, 'li').join(' ');
       for (const [, size, text] of labels) {
         assert.ok(size >= 4, `${name}: “${text}” has shrunk to ${size}`);
-        if (!reworded.includes(text)) assert.ok(spoken.includes(text), `${name}: ${text}`);
+        if (isTranslated(tag, 'slide-diagrams') && !reworded.includes(text))
+          assert.ok(spoken.includes(text), `${name}: ${text}`);
       }
     }
   });
 }
 
 test('a diagram has the words of its language', () => {
-  assert.match(diagramHtml('roles', 'de'), />Kandidat</);
-  assert.match(diagramHtml('roles', 'zh-Hans'), />候选者</);
+  if (isTranslated('de', 'slide-diagrams')) assert.match(diagramHtml('roles', 'de'), />Kandidat</);
+  if (isTranslated('zh-Hans', 'slide-diagrams')) assert.match(diagramHtml('roles', 'zh-Hans'), />候选者</);
 });
 
 test('the roles change in the built-in stories just as the arrows say', async () => {

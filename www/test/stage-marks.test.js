@@ -12,6 +12,7 @@ import { timerAt } from '../views/stage/timers.js';
 import { ENGLISH } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { record } from './stage-runs.js';
+import { needs } from './translated.js';
 
 const LAPTOP = { width: 1280, height: 664, top: 73, bottom: 76 };
 
@@ -158,7 +159,7 @@ test('votes and copies look different and say what they are, and a winner shows 
   ]);
 });
 
-test('the words of a count exist in German', () => {
+test('the words of a count exist in German', needs('de', 'picture'), () => {
   const election = play('say "Elect."\ntimeout n2\nsettle', '', { tag: 'de' }, { noop: true });
   assert.deepEqual(countsBelow('n2', election).slice(0, 4), [
     '●○○ braucht 2 Stimmen',

@@ -1,4 +1,5 @@
-// Stories and polls hold plain English, which is translated by matching it.
+// Stories and polls hold plain English, which is translated by matching it. The archive keeps the translation of a
+// sentence that is reworded, so these tests hold however the English changes, and are never skipped.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

@@ -8,6 +8,7 @@ import { restartWithout } from '../views/break-it/bug-runs.js';
 import { listRules } from '../views/break-it/rules.js';
 import { openText, wasm } from './packages.js';
 import { openStage, textOf } from './stories.js';
+import { isTranslated } from './translated.js';
 
 const WHO_CAN_WIN = 'n1: 1 1 2 2 5\nn2: 1 1 4\nn3: 1 1 2 2\nn4: 1 1 2\nn5: 1';
 
@@ -136,12 +137,13 @@ test('a run starts still, with a caption and a notice of its inferred terms in e
   assert.equal(session.view.steps, 0);
   assert.match(scenes.current.sentence, /start with these logs/);
   assert.match(session.notice, /^n2, n3, n4 and n5 start in term 5, because/);
+  assert.equal((await openTyped('n1: 1\nn2: 1\nn3: 1')).session.notice, undefined);
 
+  if (!isTranslated('de', 'generated')) return;
   const { translate } = await loadLanguage('de');
   assert.match(translate(scenes.current.sentence), /beginnen mit diesen Logs/);
   assert.match(translate(session.notice), /^n2, n3, n4 und n5 beginnen in Amtszeit 5, denn/);
   assert.match(translate(wasm.read_logs('1 2\n1').inferred.sentence), /^n2 beginnt in Amtszeit 2, denn/);
-  assert.equal((await openTyped('n1: 1\nn2: 1\nn3: 1')).session.notice, undefined);
 });
 
 test('the dialog opens with the current logs, even if they are longer than a view', async () => {

@@ -13,6 +13,7 @@ import { fakeHost } from './fake-figure.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { LESSON_ROOMS, ROOMS } from './stage-boxes.js';
 import { record } from './stage-runs.js';
+import { isTranslated } from './translated.js';
 
 const VERDICT_CLASSES = /\b(committed|settled|deposed|broken)\b/;
 const VERDICT_WORDS = /committed|needs|≥|no effect|runs again/;
@@ -103,7 +104,9 @@ test('the table has the same evidence as the picture, in both languages', async 
     describeScene(sceneOf(lines), 'term', language, { hidden: 'verdicts and roles' }).rows[0][1];
   assert.equal(stateOfFirst(ONE_VOTE, ENGLISH), 'term 1, has 2 of 5 votes');
   assert.equal(stateOfFirst(TWO_VOTES, ENGLISH), 'term 1, has 3 of 5 votes');
-  assert.equal(stateOfFirst(ONE_VOTE, await loadLanguage('de')), 'Amtszeit 1, hat 2 von 5 Stimmen');
+  if (isTranslated('de', 'scene-table', 'protocol-words', 'picture')) {
+    assert.equal(stateOfFirst(ONE_VOTE, await loadLanguage('de')), 'Amtszeit 1, hat 2 von 5 Stimmen');
+  }
 });
 
 /** A player on a stage whose usual names have a verdict, and a way to read an attribute of its marks. */

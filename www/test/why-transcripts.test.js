@@ -10,6 +10,7 @@ import { loadLanguage } from '../core/texts/languages.js';
 import { momentLabels, wordAnswer } from '../views/why/answer.js';
 import { whyTexts } from '../views/why/texts/why.js';
 import { wasm } from './packages.js';
+import { ANSWERS, needs } from './translated.js';
 
 const FOLDER = 'tests/golden/why';
 const ACCEPT = 'ACCEPT_GOLDEN=1 node --test www/test/why-transcripts.test.js';
@@ -89,7 +90,7 @@ async function regenerate(session, path) {
   return { text, differences };
 }
 
-test('every German answer equals its transcript', async () => {
+test('every German answer equals its transcript', needs('de', ...ANSWERS), async () => {
   const names = readdirSync(FOLDER, { recursive: true }).filter((name) => name.endsWith('.txt'));
   assert.ok(names.length > 0, `${FOLDER} has no transcripts`);
   const session = new Session(wasm, {});

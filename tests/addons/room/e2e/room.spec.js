@@ -9,6 +9,7 @@ import { browsers } from '../../../../tools/shared/browsers.js';
 import { test as base, expect, expectAccessible } from '../../../e2e/fixtures.js';
 import { Client, RoomServer, Network, PROGRAM } from './room-server.js';
 import { slowDown } from '../../../e2e/slow.js';
+import { isTranslated } from '../../../e2e/translated.js';
 
 /** Both browsers find it at 127.0.0.1, and ask neither a name server nor a proxy. */
 const HOST = 'class.test';
@@ -343,10 +344,12 @@ test('a phone whose WebSocket is blocked says so, in its language', async ({ pag
   await page.routeWebSocket(/api\/socket/, (socket) => (isBlocked ? socket.close() : socket.connectToServer()));
   await page.goto(`${site}room/?code=${code}`);
   await expect(banner(page)).toContainText('something is blocking its live connection');
-  await page.getByRole('combobox', { name: 'Language' }).selectOption({ label: 'Deutsch' });
-  await expect(banner(page)).toContainText('etwas blockiert seine Live-Verbindung');
-  await page.getByRole('combobox', { name: 'Sprache' }).selectOption('zh-Hans');
-  await expect(banner(page)).toContainText('实时连接（WebSocket）被拦截了');
+  if (isTranslated('de', 'room', 'room-phone') && isTranslated('zh-Hans', 'room')) {
+    await page.getByRole('combobox', { name: 'Language' }).selectOption({ label: 'Deutsch' });
+    await expect(banner(page)).toContainText('etwas blockiert seine Live-Verbindung');
+    await page.getByRole('combobox', { name: 'Sprache' }).selectOption('zh-Hans');
+    await expect(banner(page)).toContainText('实时连接（WebSocket）被拦截了');
+  }
   isBlocked = false;
   await expect(banner(page)).toBeEmpty();
 });

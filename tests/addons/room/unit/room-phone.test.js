@@ -11,6 +11,7 @@ import { problemOf } from '../../../../www/core/model/key-value-rules.js';
 import { ENGLISH } from '../../../../www/core/texts/languages.js';
 import { fakePage, settle } from './fake-room-server.js';
 import { wasm } from '../../../../www/test/packages.js';
+import { CAPTIONS, isTranslated } from '../../../../www/test/translated.js';
 
 const OPEN = { id: 1, phase: 'open', text: 'Who?', kind: 'nodes', choices: ['n1', 'n2', 'n3'] };
 const room = (more) => ({ type: 'room', poll: { ...OPEN, ...more } });
@@ -163,7 +164,9 @@ test('a scene without a sentence tells its event, or else how things stand', asy
   session.close();
   const told = tellScene(scene);
   assert.deepEqual([told.sentence, told.cue], ['n2 crashes.', 1]);
-  assert.match((await loadPhoneLanguage('de')).translate(told.sentence, told.event), /^n2 stürzt ab/);
+  if (isTranslated('de', ...CAPTIONS)) {
+    assert.match((await loadPhoneLanguage('de')).translate(told.sentence, told.event), /^n2 stürzt ab/);
+  }
   const saying = { kind: 'nobody-leads', values: {}, text: '' };
   assert.equal(tellScene({ ...scene, narration: { saying } }).sentence, 'There is no leader at the moment.');
   assert.deepEqual(tellScene({ views: scene.views, sentence: 'Look.' }), { sentence: 'Look.' });

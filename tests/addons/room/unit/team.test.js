@@ -7,6 +7,7 @@ import { teamTemplate } from '../../../../www/addons/room/team.js';
 import { readReport } from '../../../../www/views/why/report.js';
 import { useTranslation } from '../../../../www/core/texts/catalogs.js';
 import { Playground } from '../../../../www/test/packages.js';
+import { isTranslated } from '../../../../www/test/translated.js';
 
 await useTranslation('de');
 await useTranslation('zh-Hans');
@@ -70,8 +71,12 @@ test('a resolved round shows the split, what Raft does, and the rule with its va
   assert.match(screen, /What Raft does n2 refuses 9 of 39 said so/);
   for (const text of [phone, screen])
     assert.match(text, /n2 refuses n3, whose log is less up to date\..*§5\.4 \(lastLogTerm 0 , lastLogIndex 0 \)/);
-  for (const text of said(connection, 'de')) assert.match(text, /n2 lehnt n3 ab.*Abbildung 2/);
-  for (const text of said(connection, 'zh-Hans')) assert.match(text, /n2 拒绝.*图 2，§5\.2，§5\.4/);
+  if (isTranslated('de', 'room-team', 'rules', 'room-screen')) {
+    for (const text of said(connection, 'de')) assert.match(text, /n2 lehnt n3 ab.*Abbildung 2/);
+  }
+  if (isTranslated('zh-Hans', 'room-team', 'rules', 'room-screen')) {
+    for (const text of said(connection, 'zh-Hans')) assert.match(text, /n2 拒绝.*图 2，§5\.2，§5\.4/);
+  }
 });
 
 test('an accepted entry and a commit have their rules', () => {
