@@ -24,7 +24,7 @@ use crate::protocol::view::{
 };
 use crate::protocol::{
     Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, ProcessKind,
-    Protocol, TimerName, node_id, note_that, reason, sentence,
+    Protocol, TimerName, node_id, note_that, reason,
 };
 use crate::rng::StableHasher;
 use crate::types::{ClientId, NodeId, PersistentVec};
@@ -132,7 +132,10 @@ impl DescribeNote for Note {
 
     fn describe_with_kind(&self) -> Description {
         let sentence = match self {
-            Note::Applied(_, request, outcome) => sentence!("note"(), "{}", schedule_text(&request.command, outcome)),
+            Note::Applied(_, request, outcome) => {
+                let result = schedule_text(&request.command, outcome);
+                note_that(reason!("request-run"(result), "{result}"))
+            }
             Note::Replayed(last) => note_that(reason!("log-replayed"(last), "replays its log up to entry {last}")),
         };
         Description { weight: Weight::Story, section: "", landmark: None, sentence }

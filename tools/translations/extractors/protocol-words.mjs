@@ -34,6 +34,7 @@ function labelMessages() {
   return [
     ...plainMessages('label', labels, 'Written on a message in flight, so keep it short.'),
     withValue('label.ask', 'src/sim/payload.rs', /Redirect\(Some.*format!\("([^"]+)"/g, 'leader'),
+    withValue('label.keys', 'src/protocols/eventual.rs', /format!\("(\{\} keys)"/g, 'count'),
     withValue('content.key_exists', 'src/kv.rs', /KeyExists\(key\) => write!\(f, "([^"]+)"/g, 'key'),
     withValue('content.key_not_found', 'src/kv.rs', /KeyNotFound\(key\) => write!\(f, "([^"]+)"/g, 'key'),
     withValue('content.entries', contentFile, /fn entries_label[^"]*"([^"]+)"/g, 'count'),

@@ -38,6 +38,18 @@ export const commitWord = wordsOf('commit');
 export const timerName = wordsOf('timer');
 
 /**
+ * These come without a content. An answer lacks it in a history.
+ *
+ * @type {[key: string, pattern: RegExp][]}
+ */
+const TEXTS_WITH_VALUES = [
+  ['label.ask', /^ask (?<leader>n\d+)$/],
+  ['label.keys', /^(?<count>\d+) keys$/],
+  ['content.key_exists', /^key already exists: (?<key>\S+)$/],
+  ['content.key_not_found', /^key not found: (?<key>\S+)$/],
+];
+
+/**
  * The label of a message, or the answer that a client has got: `vote?`, `ask n2`, `key not found: x`. Commands and
  * values stay as they are.
  *
@@ -48,7 +60,9 @@ export const timerName = wordsOf('timer');
 export function labelText(label, tag, content) {
   const texts = protocolWordTexts(tag);
   if (content) return texts[`content.${content.type}`]?.(content) ?? label;
-  // A redirect is the only label with a value but no content.
-  const [, leader] = /^ask (n\d+)$/.exec(label) ?? [];
-  return texts[`label.${leader ? 'ask' : label}`]?.({ leader }) ?? label;
+  for (const [key, pattern] of TEXTS_WITH_VALUES) {
+    const values = pattern.exec(label)?.groups;
+    if (values) return texts[key]?.(values) ?? label;
+  }
+  return texts[`label.${label}`]?.() ?? label;
 }

@@ -82,7 +82,7 @@ export function describeRequest({ client, text, answer, returned, asked, ended }
   const parts = [texts.sent({ client, request: text, time: formatMoment(asked.at) })];
   if (!ended) parts.push(texts.open);
   else if (returned === undefined) parts.push(texts.abandoned({ time: formatMoment(ended.at) }));
-  else parts.push(texts.answered({ answer, time: formatMoment(ended.at) }));
+  else parts.push(texts.answered({ answer: labelText(`${answer}`, tag), time: formatMoment(ended.at) }));
   if (number !== undefined) parts.push(texts.ordered({ number }));
   else if (verdict === 'linearizable') parts.push(texts.withoutEffect);
   return joinItems(parts, tag);

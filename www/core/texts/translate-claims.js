@@ -4,6 +4,7 @@ import { localName } from '../model/names.js';
 import { joinSentences } from '../model/punctuation.js';
 import { claimTexts } from '../model/texts/claims.js';
 import { localValues } from './by-kind.js';
+import { translateStoreOutput } from './store-output.js';
 import { CLAIM_FACTS } from './claim-facts.js';
 import { tidySpaces } from './names.js';
 import { roundTime } from './times.js';
@@ -28,7 +29,7 @@ const WITH_EXACT_TIMES = `abandoned aborted applied cluster-forced data-lost due
  * @param {string} tag
  */
 function withLocalNames(values, tag) {
-  const named = localValues({ values, who: `${values.who ?? ''}` }, tag);
+  const named = translateStoreOutput(localValues({ values, who: `${values.who ?? ''}` }, tag), tag);
   // A server that is named after its role has no number, so its name can't be told from other words by its form.
   const nameOf = (/** @type {string} */ name) => localName(name, tag);
   for (const name of SERVERS) {

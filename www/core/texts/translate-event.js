@@ -7,6 +7,7 @@ import { narrate } from './narrate.js';
 import { plainText } from './plain-text.js';
 import { hasReaction, localValues } from './by-kind.js';
 import { stageTexts } from './stage.js';
+import { translateStoreOutput } from './store-output.js';
 
 /** @import { Source, Values } from './by-kind.js' */
 
@@ -20,7 +21,8 @@ function word(group, { kind, who = '', values, nameOf }, tag, worded) {
   const message = eventTexts(tag)[`${group}.${kind}`];
   if (!message) return undefined;
   const facts = deriveFacts(kind, { ...values, who }, tag);
-  return message({ ...localValues({ who, values: { ...values, ...facts }, nameOf }, tag), ...worded });
+  const named = localValues({ who, values: { ...values, ...facts }, nameOf }, tag);
+  return message({ ...translateStoreOutput(named, tag), ...worded });
 }
 
 /**
