@@ -457,7 +457,7 @@ async function makeEdition(edition, english, from, to, exercises, wasm) {
   await writeFile(join(folder, 'glossary.html'), glossaryPage(edition, lessons));
   await writeFile(join(folder, 'practice.html'), practicePage(edition));
   // The editor of lectures offers these questions.
-  const asked = lessons.map(({ title, text }) => ({ title, questions: plainQuestions(text) }));
+  const asked = lessons.map(({ tag, title, text }) => ({ tag, title, questions: plainQuestions(text) }));
   await writeFile(join(folder, 'questions.json'), JSON.stringify(asked));
 }
 

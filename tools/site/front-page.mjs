@@ -24,10 +24,11 @@ async function learn(edition) {
   const { tag, place } = edition;
   const words = edition.words.front;
   const lessons = await readLessons(tag);
-  const { number, section, title } = lessons.filter(({ text }) => text.includes('scenario="replication"'))[0];
+  const [lesson] = lessons.filter(({ text }) => text.includes('scenario="replication"'));
+  const { number, section, title } = lesson;
   return entrance({
     title: words.learn,
-    figure: `<small>${words.lesson({ number, section })}</small><b>${escapeXml(title)}</b>${await picture(edition, 'replication', { scene: '5' })}`,
+    figure: `<small>${words.lesson({ number, section })}</small><b lang="${lesson.tag}">${escapeXml(title)}</b>${await picture(edition, 'replication', { scene: '5' })}`,
     text: words.learnText({ count: lessons.filter(({ rules }) => !rules).length }),
     links: [
       [words.firstLesson, `${place('learn')}${lessons[0].name}.html`],
@@ -62,7 +63,8 @@ function drawHistory({ width, height, lanes, bars }) {
     element('text', { class: 'wrong', x, y: y - 6 }, escapeXml(place)),
   ]);
   const viewBox = `${-LANE_NAMES} 0 ${LANE_NAMES + width} ${height}`;
-  return element('svg', { class: 'requests', viewBox }, [...names, ...requests].join(''));
+  // The history checker has no translations.
+  return element('svg', { class: 'requests', viewBox, lang: 'en' }, [...names, ...requests].join(''));
 }
 
 /** @param {Edition} edition */

@@ -84,11 +84,13 @@ function exerciseFigure({ wasm, tag }) {
 async function coursework({ from, tag, root, place, words: { teach } }) {
   // A language can have the site without the course.
   const course = editions.find((edition) => edition.tag === tag) ?? editions[0];
-  const titles = (await readLessons(course.tag)).map(({ title }) => title);
+  const titles = (await readLessons(course.tag)).map(
+    (lesson) => `<li lang="${lesson.tag}">${escapeXml(lesson.title)}</li>`,
+  );
   const lessons = entrance(
     {
       title: teach.lessons,
-      figure: listOf(titles.slice(0, LISTED)),
+      figure: `<ol>${titles.slice(0, LISTED).join('')}</ol>`,
       text: teach.lessonsText({ count: titles.length - 1 }),
       links: [
         [teach.lessonsStart, place('learn')],

@@ -1,6 +1,7 @@
 // All that the built-in stories and lectures say. Users can store copies of those, so a sentence has no key.
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { RUN } from '../../../www/shell/front-page/run.js';
 import { readBuiltInLecture } from '../../shared/built-in-lectures.mjs';
 import { listSourceFiles } from '../../shared/source-files.mjs';
 
@@ -64,6 +65,7 @@ export async function extract(wasm) {
   for (const { path, text } of await readTomlFiles('www/scenarios')) {
     await add(path, () => sentencesOfStory(text, wasm));
   }
+  await add('www/shell/front-page/run.js', () => sentencesOfStory(RUN, wasm));
   for (const { name, path, text } of await readTomlFiles('www/teaching/lecture/lectures')) {
     await add(path, () => sentencesOfLecture(name, text, wasm));
   }

@@ -90,6 +90,23 @@ export function thingLabel(thing, view, vocabulary, tag = 'en') {
 }
 
 /**
+ * @param {NodeCard['node']['slots'][number]} slot
+ * @param {string} tag
+ */
+function slotText(slot, tag) {
+  const { content } = slot;
+  const texts = labelTexts(tag).entry;
+  if (content?.type === 'noop') return texts.noop;
+  if (content?.type !== 'members') return contentText(slot);
+
+  const { old_voters: oldVoters, voters, learners } = content;
+  const groups = oldVoters.length > 0 ? [oldVoters, voters] : [voters];
+  const members = texts.members({ names: groups.map((group) => group.join(' ')).join(' -> ') });
+  if (learners.length === 0) return members;
+  return joinItems([members, texts.learners({ names: learners.join(' '), count: learners.length })], tag);
+}
+
+/**
  * @param {StoredEntry} entry
  * @param {View} view
  * @param {Vocabulary | undefined} vocabulary
@@ -100,7 +117,7 @@ function entryLabel({ id, index }, view, vocabulary, tag) {
   const slot = node?.slots.find((each) => each.index === index);
   if (!slot) return '';
   const texts = labelTexts(tag).entry;
-  const parts = [texts.place({ node: id, index }), contentText(slot)];
+  const parts = [texts.place({ node: id, index }), slotText(slot, tag)];
   if (slot.epoch.text) parts.push(epochLabel(slot.epoch, vocabulary, tag));
   parts.push(slot.committed ? texts.committed : texts.uncommitted);
   return joinItems(parts, tag);

@@ -20,10 +20,9 @@ async function introduce({ scenario }, stage) {
   const { current } = stage.scenes;
   const release = stage.playhead.hold();
   await loadLateStyles();
-  const description = scenario.story.trim().replace(/\s+/g, ' ');
   // A link to a later moment has gone on meanwhile.
   if (stage.scenes.current === current)
-    stage.showAnswer({ title: scenario.title, lines: [description], isIntroduction: true });
+    stage.showAnswer({ title: scenario.title, lines: [scenario.story.trim()], isIntroduction: true });
   release();
 }
 

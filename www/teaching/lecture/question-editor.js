@@ -14,7 +14,7 @@ import { editorTexts } from './texts/editor.js';
 /** @import { Language } from '../../core/texts/languages.js' */
 /** @typedef {import('../../core/model/types.js').LectureQuestion} LectureQuestion */
 /** @typedef {{ text: string, choices: { text: string, isRight: boolean, why: string }[] }} LessonQuestion */
-/** @typedef {{ title: string, questions: LessonQuestion[] }} Lesson */
+/** @typedef {{ tag: string, title: string, questions: LessonQuestion[] }} Lesson */
 /**
  * Makes a change to the lecture, and draws it again.
  *
@@ -212,10 +212,10 @@ export function questionsTemplate(part, scenes, lessons, change, language) {
     const chosen = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('question');
     andFocus(change, () => questions.push(copyQuestion(offered[Number(chosen)])), 'details', '.question')(event);
   };
-  const group = (/** @type {Lesson} */ { title, questions: own }) =>
+  const group = (/** @type {Lesson} */ { tag, title, questions: own }) =>
     own.length === 0
       ? nothing
-      : html`<optgroup label=${title}>
+      : html`<optgroup label=${title} lang=${tag}>
           ${own.map((question) => html`<option value=${offered.indexOf(question)}>${question.text}</option>`)}
         </optgroup>`;
   return html`${questions.map((_, at) => questionTemplate(questions, at, scenes, change, language))}

@@ -8,7 +8,7 @@ import { paintPath } from './paint-paths.js';
 import { HALF_PERSON, clientPlace, routeOf } from './routes.js';
 import { drawClient } from './shapes.js';
 import { smallFontSize } from './text.js';
-import { answerText, messageText, textsOf } from './words.js';
+import { answerText, entryText, messageText, textsOf } from './words.js';
 
 /** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -126,14 +126,17 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
  * @param {FrameClient} client
  */
 function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
-  if (answer === undefined) return [`${request} …`, `${request}`, '…'];
+  if (answer === undefined) {
+    const command = entryText(`${request}`, pen);
+    return [`${command} …`, command, '…'];
+  }
   const words = textsOf(pen).client;
   if (read && value !== undefined) {
     const server = localName(nodes.get(read.node)?.name ?? read.node, pen.tag ?? 'en');
     return [words.readFrom({ pair: answer, server }), words.read({ pair: answer }), `← ${answer}`, `← ${value}`, '←'];
   }
-  if (!failure) return [`${answer} ✓`, '✓'];
   const translated = answerText({ answer, failure }, pen);
+  if (!failure) return [`${translated} ✓`, '✓'];
   const texts = [translated, messageText(failure, pen), '✗'];
   if (failure === 'refused') texts.unshift(words.keyExists({ answer: translated }));
   return texts;

@@ -319,7 +319,7 @@ class Describer {
       if (wanted !== undefined) {
         sentences.push(words.reads({ client, key: wanted }));
       } else if (answer === undefined) {
-        sentences.push(words.waits({ client, request }));
+        sentences.push(words.waits({ client, request: entryText(request, this.#pen) }));
       } else {
         sentences.push(words.answered({ client, answer: answerText({ answer, failure }, this.#pen) }));
       }

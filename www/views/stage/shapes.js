@@ -185,11 +185,13 @@ export function drawTick(tick) {
  * @param {Pen} pen
  */
 function followerStatusTexts({ vote, peerIndex }, pen) {
-  if (peerIndex?.name === 'nextIndex')
-    return [`nextIndex ${peerIndex.index}`, `next ${peerIndex.index}`, `▸${peerIndex.index}`];
-  if (peerIndex) return [`matchIndex ${peerIndex.index}`, `match ${peerIndex.index}`, `=${peerIndex.index}`];
+  const { voted, votedShort, nextIndexShort, matchIndexShort } = textsOf(pen).status;
+  if (peerIndex) {
+    const { name, index } = peerIndex;
+    if (name === 'nextIndex') return [`nextIndex ${index}`, nextIndexShort({ index }), `▸${index}`];
+    return [`matchIndex ${index}`, matchIndexShort({ index }), `=${index}`];
+  }
   if (!vote) return [];
-  const { voted, votedShort } = textsOf(pen).status;
   return [voted({ candidate: vote }), votedShort({ candidate: vote }), `✓${vote}`];
 }
 

@@ -25,13 +25,13 @@ export function epochTexts(epoch, { epochWord, tag = 'en' }) {
 }
 
 /**
- * A text or a label that frame-words.js has made for an entry. Commands stay as they are.
+ * A text or a label that frame-words.js has made for an entry. Writes and reads have no words.
  *
  * @param {string} text
  * @param {Pick<Pen, 'tag'>} pen
  */
 export function entryText(text, pen) {
-  const { entry } = textsOf(pen);
+  const { entry, store } = textsOf(pen);
   switch (text) {
     case 'no-op':
       return entry.noOp;
@@ -43,6 +43,9 @@ export function entryText(text, pen) {
       return entry.configurationShort;
     default:
       return text
+        .replace(/^delete (\S+)$/, (_, key) => entry.delete({ key }))
+        .replace(/^del (\S+)$/, (_, key) => entry.deleteShort({ key }))
+        .replace(/^(\d+) keys$/, (_, count) => store.keys({ count: Number(count) }))
         .replace(/\blearners? (n\d[n\d ]*)$/, (_, names) => entry.learners({ names, count: names.split(' ').length }))
         .replace(/^members (n\d.*)/, (_, names) => entry.members({ names }));
   }
@@ -58,7 +61,7 @@ export function entryText(text, pen) {
 export function messageText(label, { tag = 'en' }) {
   if (label === 'refused') return pictureTexts(tag).entry.refused;
   if (label === 'not found') return pictureTexts(tag).client.notFound;
-  return labelText(label, tag);
+  return labelText(entryText(label, { tag }), tag);
 }
 
 /**
@@ -67,5 +70,8 @@ export function messageText(label, { tag = 'en' }) {
  * @param {{ answer: string, failure?: string }} client
  * @param {Pick<Pen, 'tag'>} pen
  */
-export const answerText = ({ answer, failure }, pen) =>
-  failure ? answer.slice(0, -failure.length) + messageText(failure, pen) : answer;
+export function answerText({ answer, failure }, pen) {
+  if (!failure) return entryText(answer, pen);
+  const request = answer.slice(0, -failure.length).trimEnd();
+  return `${entryText(request, pen)} ${messageText(failure, pen)}`;
+}

@@ -59,14 +59,16 @@ export function layOutAnswer(root, answer, { texts, translate }) {
   if (!answer) return undefined;
 
   const { title, lines } = answer;
+  const translations = lines.map((line) => (typeof line === 'string' ? translate(line) : line));
   const titleRows = 1;
-  const rows = lines.reduce((sum, line) => sum + countRows(line), titleRows);
+  const rows = translations.reduce((sum, line) => sum + countRows(line), titleRows);
   root.style.setProperty('--answer-rows', String(rows));
 
   const heading = typeof title === 'string' ? translate(title) : title;
-  const spans = lines.map((line) => {
-    const content = typeof line === 'string' ? plainText(translate(line), texts.quotes) : line;
-    return html`<span class="answer-line" lang=${answer.isIntroduction ? 'en' : nothing}>${content}</span>`;
+  const spans = translations.map((line, at) => {
+    const content = typeof line === 'string' ? plainText(line, texts.quotes) : line;
+    const isEnglish = answer.isIntroduction && line === lines[at];
+    return html`<span class="answer-line" lang=${isEnglish ? 'en' : nothing}>${content}</span>`;
   });
   return html`<strong>${heading}</strong>${spans}`;
 }

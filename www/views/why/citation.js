@@ -19,7 +19,10 @@ export function citation(section, tag = 'en') {
   const label = joinItems(section.split(', '), tag)
     .replace(/\bFigure (\d+)/g, (_, number) => texts.figure({ number }))
     .replace('dissertation', texts.dissertation)
-    .replace('Herlihy and Wing 1990', texts.herlihyAndWing);
+    .replace('Herlihy and Wing 1990', texts.herlihyAndWing)
+    .replace('any protocol', texts.anyProtocol)
+    .replace('state machine safety', texts.stateMachineSafety)
+    .replace('election safety', texts.electionSafety);
   const url = paperUrl(section);
   const link = html`<a href=${url} target="_blank" rel="noopener" title=${texts.opensPaper}>${label}</a>`;
   return html`<cite>${url ? link : label}</cite>`;

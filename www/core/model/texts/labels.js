@@ -49,6 +49,9 @@ export const labelTexts = defineMessages('labels', {
   continued: '{first}. {second}',
   entry: {
     place: '{node}: entry {index}',
+    noop: 'noop',
+    members: 'members {names}',
+    learners: '{count, plural, one {learner} other {learners}} {names}',
     committed: 'committed',
     uncommitted: 'not committed',
   },

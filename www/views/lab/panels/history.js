@@ -15,6 +15,7 @@ import {
   layoutRequests,
   nowPosition,
 } from '../../../core/model/request-chart.js';
+import { withMarkup } from '../../../core/texts/with-markup.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { checkNote } from '../model/local-facts.js';
 import { panelTexts } from '../texts/panels.js';
@@ -181,10 +182,17 @@ export class HistoryPanel {
         ${report.keys.map((keyReport) => this.#keyButton(keyReport, keyReport === shown))}
       </div>
       <p class="verdict ${shown.verdict}" role="status">
-        <strong>${withCode(describeVerdict(shown, this.#tag))}</strong>
+        <strong>${this.#verdictTemplate(shown)}</strong>
         ${excuse ? html`<span class="muted">${excuse}</span>` : nothing}
       </p>
       ${this.#chartTemplate(report, shown)} ${this.#requestTemplate(report, shown)}`;
+  }
+
+  /** @param {KeyReport} report its reason comes from the history checker, which has no translations */
+  #verdictTemplate(report) {
+    if (report.verdict !== 'not_linearizable') return withCode(describeVerdict(report, this.#tag));
+    const why = html`<span lang="en">${withCode(report.why ?? '')}</span>`;
+    return withMarkup((values) => describeVerdict({ ...report, ...values }, this.#tag), { why });
   }
 
   /**

@@ -17,6 +17,10 @@ export const pictureTexts = defineMessages('picture', {
     paused: 'paused',
     voted: 'voted {candidate}',
     votedShort: 'for {candidate}',
+    /** Short for "nextIndex 3". */
+    nextIndexShort: 'next {index}',
+    /** Short for "matchIndex 3". */
+    matchIndexShort: 'match {index}',
   },
   /** Below a server that counts votes. */
   votes: {
@@ -53,6 +57,9 @@ export const pictureTexts = defineMessages('picture', {
     several: '{count} entries',
     noOp: 'no-op',
     noOpShort: 'no-op',
+    /** A command, beside others such as x=1. */
+    delete: 'delete {key}',
+    deleteShort: 'del {key}',
     /** A joint configuration. */
     joint: 'joint',
     configuration: 'config',

@@ -9,4 +9,8 @@ export const citationTexts = defineMessages('citation', {
   dissertation: 'dissertation',
   /** The paper that defines linearizability. */
   herlihyAndWing: 'Herlihy and Wing 1990',
+  /** These stand in place of a reference, below a guarantee. */
+  anyProtocol: 'any protocol',
+  stateMachineSafety: 'state machine safety',
+  electionSafety: 'election safety',
 });
