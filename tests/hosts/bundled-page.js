@@ -7,6 +7,7 @@ export const FIGURE = '<raft-playground scenario="figure_8_overwritten" scene="3
 /** With server-side rendering, this also runs in Node. */
 export const SCRIPT = `import 'raft-playground';
 import { createCluster } from 'raft-playground/sim';
+import { isTranslated } from '../../www/test/translated.js';
 if (typeof window !== 'undefined') createCluster().then((cluster) => (window.hasStepped = cluster.step()));
 `;
 
@@ -20,7 +21,7 @@ export async function checkPackage(page) {
   await page.waitForFunction(() => window.hasStepped);
 
   await replaceFigure(page, '<raft-playground lang="de" scenario="partition" scene="3"></raft-playground>');
-  await page.locator('.sentence', { hasText: 'Netz' }).waitFor();
+  await page.locator('.sentence', { hasText: isTranslated('de', 'stories') ? 'Netz' : /\w/ }).waitFor();
 
   await replaceFigure(page, '<raft-playground nodes="3" traffic="on" speed="1" panels="history"></raft-playground>');
   await page.locator('.history', { hasText: /number \d+ in the order/ }).waitFor();

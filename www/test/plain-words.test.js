@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { transform } from 'esbuild';
 import { sources } from './sources.js';
 
-const WORDS = 'scenarios?|stages?|branch(?:es)?|seeds?|Szenari(?:os?|en)|Bühnen?|Zweig(?:en?|s)?';
+const WORDS = 'scenarios?|stages?|branch(?:es)?|seeds?';
 /** One of them beside another word, so that class names, keys, attributes and paths don't count. */
-const IN_PROSE = new RegExp(`[\\p{L}}] (?:${WORDS})(?![\\p{L}=-])|(?<![\\p{L}.-])(?:${WORDS}) \\p{L}|Szenario`, 'iu');
+const IN_PROSE = new RegExp(`[\\p{L}}] (?:${WORDS})(?![\\p{L}=-])|(?<![\\p{L}.-])(?:${WORDS}) \\p{L}`, 'iu');
 
 /** Files whose texts may use these words. */
 const EXEMPT = [
@@ -22,16 +22,12 @@ const EXEMPT = [
 const ALLOWED = [
   // Only the Lab shows these.
   'New branch “',
-  'Neuer Zweig „',
   'Back to my branch',
-  'Zurück zu meinem Zweig',
-  // These name a URL parameter or a script step that the user has typed.
+  // This names a URL parameter that the user has typed.
   'Seed must be a non-negative integer',
-  'aus dem Seed {seed}',
-  // Nobody sees these: lists of classes, attributes and search terms.
+  // Nobody sees these: lists of classes and attributes.
   '"g stage',
   'scenario src scene',
-  'Raum Szenario Vorlesung',
 ];
 
 /** Without comments, and with every name shortened, only the strings of a module still contain words. */
