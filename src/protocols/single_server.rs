@@ -24,7 +24,7 @@ use crate::protocol::view::{
 };
 use crate::protocol::{
     Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, ProcessKind,
-    Protocol, TimerName, node_id, note_that, reason,
+    Protocol, TimerName, node_id, note_that, reason, storable,
 };
 use crate::rng::StableHasher;
 use crate::types::{ClientId, NodeId, PersistentVec};
@@ -289,17 +289,17 @@ impl Protocol for SingleServer {
 
     fn explain_uncommitted(state: &ClusterState<'_, Self>, slot: u64, _: Option<NodeId>) -> Explanation {
         match &state.nodes[0] {
-            None => Explanation::because("", "The server is down."),
-            Some(server) if server.last_slot() < slot => Explanation::because(
-                "",
-                format!("The server has no entry {slot}: its log ends with entry {}.", server.last_slot()),
-            ),
-            Some(_) => Explanation::because("", format!("Entry {slot} is not on the server's disk yet.")),
+            None => Explanation::because("", storable!("The server is down.")),
+            Some(server) if server.last_slot() < slot => {
+                let last = server.last_slot();
+                Explanation::because("", storable!("The server has no entry {slot}: its log ends with entry {last}."))
+            }
+            Some(_) => Explanation::because("", storable!("Entry {slot} is not on the server's disk yet.")),
         }
     }
 
     fn explain_no_leader(_: &ClusterState<'_, Self>) -> Explanation {
-        Explanation::because("", "The server is down, and there is no other server.")
+        Explanation::because("", storable!("The server is down, and there is no other server."))
     }
 
     /// None: there are no other nodes to compare the server with.

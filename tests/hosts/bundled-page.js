@@ -1,13 +1,13 @@
 // A page that needs each kind of file in the npm package, all of which a bundler has to find and copy.
 import assert from 'node:assert/strict';
 import { checkFigure, checkSimulation } from './host.js';
+import { isTranslated } from '../../www/test/translated.js';
 
 export const FIGURE = '<raft-playground scenario="figure_8_overwritten" scene="3"></raft-playground>';
 
 /** With server-side rendering, this also runs in Node. */
 export const SCRIPT = `import 'raft-playground';
 import { createCluster } from 'raft-playground/sim';
-import { isTranslated } from '../../www/test/translated.js';
 if (typeof window !== 'undefined') createCluster().then((cluster) => (window.hasStepped = cluster.step()));
 `;
 

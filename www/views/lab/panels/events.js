@@ -8,6 +8,7 @@ import { wordEvent } from '../../diagram/event-words.js';
 import { filterEvents } from '../../../core/model/event-list.js';
 import { formatMoment } from '../../../core/model/format.js';
 import { watchSize } from '../../../core/widgets/resize.js';
+import { sectionLabel } from '../../why/citation.js';
 import { travelAndShow } from '../model/hand-over.js';
 import { stepOfEvent } from '../model/event-step.js';
 import { panelTexts } from '../texts/panels.js';
@@ -125,6 +126,7 @@ export class EventsPanel {
     const { number, at, section, weight } = event;
     const isCause = this.#app.causes?.numbers.has(number);
     const sentence = wordEvent(this.#app.session, event, this.#app.language);
+    const source = sectionLabel(section, this.#app.language.tag);
     const handleClick = (/** @type {MouseEvent} */ { detail }) => {
       // Selecting a sentence to copy it ends with a click, too. A key counts no clicks.
       const isSelecting = detail > 0 && getSelection()?.type === 'Range';
@@ -133,7 +135,7 @@ export class EventsPanel {
     return html`<li class="${weight} ${isCause ? 'cause' : ''}" @click=${handleClick}>
       <button type="button" tabindex="-1" aria-description=${sentence}><time>${formatMoment(at)}</time></button>
       <span>${sentence}</span>
-      <cite title=${section}>${section.replace(/^Raft (?=§)/, '')}</cite>
+      <cite title=${source}>${source.replace(/^Raft (?=§)/, '')}</cite>
     </li>`;
   }
 

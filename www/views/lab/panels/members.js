@@ -12,6 +12,7 @@ import {
 import { startNodeAction } from '../../../core/model/operator-actions.js';
 import { findLeader } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { sectionLabel } from '../../why/citation.js';
 import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
 import { panelTexts } from '../texts/panels.js';
 import { stateTexts } from '../texts/state.js';
@@ -184,7 +185,7 @@ export class MembersPanel {
     if (names.length > 0)
       return texts.steps({ steps: names.reduce((first, second) => texts.sequence({ first, second })) });
     const command = this.#commandForAll();
-    return html`${command?.sentence ?? ''} <cite>${command?.section}</cite>`;
+    return html`${command?.sentence ?? ''} <cite>${sectionLabel(command?.section ?? '', this.#tag)}</cite>`;
   }
 
   /**
@@ -208,7 +209,7 @@ export class MembersPanel {
         >
           ${command?.label ?? texts.end}
         </button>
-        <cite>${command?.section}</cite>
+        <cite>${sectionLabel(command?.section ?? '', this.#tag)}</cite>
       </div>`;
   }
 
