@@ -17,7 +17,9 @@ import { addServiceWorker, registerServiceWorker } from '../tools/site/service-w
 import { IS_SMOKE } from './smoke.mjs';
 
 const [folder = 'dist', locale = 'en'] = process.argv.slice(2);
-const NOT_COPIED = IS_SMOKE ? /(\.map|pictures|learn|docs|scenarios|fast_bg\.wasm|\.(steps\.[\w-]+|de|zh-Hans)-\w+\.js)$/ : /\.map$/;
+const NOT_COPIED = IS_SMOKE
+  ? /(\.map|pictures|learn|docs|scenarios|fast_bg\.wasm|\.(steps\.[\w-]+|de|zh-Hans)-\w+\.js)$/
+  : /\.map$/;
 const TIME_LIMIT = 500_000;
 /** No file changes during a visit. */
 const ETAG = '"1"';

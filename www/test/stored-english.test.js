@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadLanguage } from '../core/texts/languages.js';
+import { tidySpaces } from '../core/texts/names.js';
 
 const german = (await loadLanguage('de')).translate;
 const chinese = (await loadLanguage('zh')).translate;
@@ -24,6 +25,14 @@ test('a word of the protocol is translated within the sentence', () => {
 
 test('a poll keeps its translation although the simulation no longer writes its reason', () => {
   assert.equal(german('The log of n2 is 1 1 2.'), 'Die Einträge im Log von n2 haben die Amtszeiten 1 1 2.');
+});
+
+test('a Chinese key stays apart from its value, and other languages keep all spaces', () => {
+  assert.equal(
+    tidySpaces('客户端 1 向 领导者 发送 `put 名字 张三`。', 'zh-Hans'),
+    '客户端 1 向领导者发送 `put 名字 张三`。',
+  );
+  assert.equal(tidySpaces('x=好 名字=张三', 'en'), 'x=好 名字=张三');
 });
 
 test('a user’s own words stay as they are', () => {

@@ -1,6 +1,7 @@
 // Logs as a text with a line per server, such as `n1: 1 1 2`. `read_logs` parses it; see src/scenario/typed_logs/.
 
 import { editScenario } from './edit-scenario.js';
+import { STORABLE } from '../model/storable.js';
 
 /** @import { View } from '../model/types.js' */
 /** @import { Session } from './session.js' */
@@ -15,9 +16,6 @@ import { editScenario } from './edit-scenario.js';
 /** Nobody edits a longer log by hand. */
 export const MAX_ENTRIES = 100;
 const EXAMPLE = ['n1: 1 1 2 4', 'n2: 1 1 2', 'n3: 1 1 3 3'].join('\n');
-// These are stored in English, like the texts of stories. tools/translations/extractors/generated.mjs reads them.
-export const TITLE = 'Given logs';
-export const CAPTION = 'The servers start with these logs, and nobody leads yet.';
 
 /**
  * The terms in each server's log. A view has only a window of the logs, so this reads one window after another.
@@ -66,7 +64,7 @@ export function writeCurrentLogs(session) {
  * @param {string} scenario from `read_logs`
  */
 export const withOpeningScene = (wasm, scenario) =>
-  editScenario(wasm, scenario, { title: TITLE, script: `say "${CAPTION}"\n` });
+  editScenario(wasm, scenario, { title: STORABLE.givenLogsTitle, script: `say "${STORABLE.givenLogsCaption}"\n` });
 
 /**
  * The settings that give the servers their first state, unless they belong to a story. The user has typed these, and

@@ -1,6 +1,7 @@
 // The names of the page, which core/model/names.js has, in the reader's language.
 
 import { localName, reword } from '../model/names.js';
+import { joinSentences } from '../model/punctuation.js';
 import { plainText } from './plain-text.js';
 
 /** Between Chinese characters, between one and a quotation, and next to full-width punctuation. */
@@ -11,8 +12,18 @@ const NEEDLESS_SPACE = /([\p{sc=Han}”]) (?=\p{sc=Han})|(\p{sc=Han}) (?=“)|([
  * turned out to be Chinese, too.
  *
  * @param {string} text
+ * @param {string} tag of its language
  */
-export const tidySpaces = (text) => text.replace(NEEDLESS_SPACE, '$1$2$3');
+export function tidySpaces(text, tag) {
+  const usesSpaces = joinSentences(['', ''], tag) !== '';
+  if (usesSpaces) return text;
+  // In a command, a space separates the user's key from the value.
+  const tidy = (/** @type {string} */ part) => (part.startsWith('`') ? part : part.replace(NEEDLESS_SPACE, '$1$2$3'));
+  return text
+    .split(/(`[^`]*`)/)
+    .map(tidy)
+    .join('');
+}
 
 /**
  * A sentence of the simulation with the names of the page. What stands in backticks can be the user's words, and keeps
@@ -22,7 +33,7 @@ export const tidySpaces = (text) => text.replace(NEEDLESS_SPACE, '$1$2$3');
  * @param {Pick<import('./languages.js').Language, 'tag' | 'texts'>} language of the text
  */
 export const pageNames = (text, language) =>
-  tidySpaces(plainText(pageNamesWithCode(text, language), language.texts.quotes));
+  tidySpaces(plainText(pageNamesWithCode(text, language), language.texts.quotes), language.tag);
 
 /**
  * The same with backticks, for `withCode`.
@@ -31,4 +42,7 @@ export const pageNames = (text, language) =>
  * @param {Pick<import('./languages.js').Language, 'tag'>} language
  */
 export const pageNamesWithCode = (text, { tag }) =>
-  tidySpaces(reword(text).replace(/\bclient \d+/g, (name) => localName(name, tag)));
+  tidySpaces(
+    reword(text).replace(/\bclient \d+/g, (name) => localName(name, tag)),
+    tag,
+  );

@@ -1,5 +1,5 @@
-// Translates what users can have stored or written: stories, lectures and polls. These hold plain English, so this is
-// the one place that matches English text. What it doesn't recognize is the user's own, and stays as it is.
+// Translates what users can have stored or written: stories, lectures and polls. These hold plain English, so it matches
+// whole sentences. What it doesn't recognize is the user's own, and stays as it is.
 
 import { archives } from '../../pkg/archives.js';
 import { joinSentences } from '../model/punctuation.js';

@@ -83,7 +83,7 @@ export function wordFromCatalog(claim, catalog, tag, word) {
   const say = (key, values = {}) => need(catalog(tag)[key]?.(withPresence(values)));
   const why = claim.values.why ? need(wordReason(withLocalNames(claim.values, tag), tag)) : '';
   const text = word({ ...shownValues(claim, tag), why }, { tag, say, need });
-  return isComplete ? tidySpaces(text) : undefined;
+  return isComplete ? tidySpaces(text, tag) : undefined;
 }
 
 /**

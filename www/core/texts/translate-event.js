@@ -58,5 +58,5 @@ export function translateEvent(source, tag) {
   // A caption would leave the reaction out.
   const caption = hasReaction(source) ? undefined : narrate(source, tag);
   const text = caption ?? wordEventKind(source, tag) ?? word('refusal', source, tag);
-  return text && tidySpaces(plainText(text, stageTexts(tag).quotes));
+  return text && tidySpaces(plainText(text, stageTexts(tag).quotes), tag);
 }

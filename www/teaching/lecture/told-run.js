@@ -3,7 +3,9 @@
 // The stage tells a run without sentences in scenes of its own. This writes those scenes into the script, as `say`
 // lines between its steps. No step moves, so the story is the same run.
 
+import { STORABLE } from '../../core/model/storable.js';
 import { WITHOUT_MOMENT, editScenario } from '../../core/session/edit-scenario.js';
+import { setSessionTag } from '../../core/session/session-language.js';
 import { Session } from '../../core/session/session.js';
 import { cleanText } from '../recorder/story-file.js';
 import { viewAt } from '../../views/story/seek.js';
@@ -40,6 +42,7 @@ export async function tellRun(wasm, current, tag = 'en') {
   const isChanged = current.view.timeline.undo !== undefined;
   const written = new Set(current.scenario.lines);
   const session = new Session(wasm, {});
+  setSessionTag(session, tag);
   try {
     const error = await session.open(saved);
     if (error !== undefined) throw new Error(error);
@@ -74,7 +77,7 @@ export async function tellRun(wasm, current, tag = 'en') {
     const start = lastSay < 0 ? 0 : byUser;
     if (start < 0) return write(textsOf(lines));
     /** @type {string[] | undefined} */
-    const told = session.query((core) => tellLines(core, lines, start, words.rest));
+    const told = session.query((core) => tellLines(core, lines, start, STORABLE.restOfRun));
     return write([...textsOf(lines.slice(0, start)), ...(told ?? [])]);
   } finally {
     session.close();

@@ -34,12 +34,13 @@ export class SwarmJob {
    * @param {() => void} onChange
    * @param {number} [cores]
    * @param {() => import('../../core/session/job.js').JobWorker} [createWorker]
+   * @param {string} [tag] the language of errors
    */
-  constructor(onChange, cores = navigator.hardwareConcurrency, createWorker = undefined) {
+  constructor(onChange, cores = navigator.hardwareConcurrency, createWorker = undefined, tag = 'en') {
     this.#onChange = onChange;
     this.#cores = Math.min(cores || 1, MAX_WORKERS);
     /** @returns {Part} */
-    this.#createPart = () => new WorkerJob(() => this.#isCommanding || this.#command(), createWorker);
+    this.#createPart = () => new WorkerJob(() => this.#isCommanding || this.#command(), createWorker, tag);
     this.#parts = [this.#createPart()];
   }
 

@@ -55,8 +55,8 @@ export class Search {
   constructor(app, onChange) {
     this.#app = app;
     this.#onChange = onChange;
-    this.swarm = new SwarmJob(onChange);
-    this.explorer = new WorkerJob(onChange);
+    this.swarm = new SwarmJob(onChange, undefined, undefined, app.language.tag);
+    this.explorer = new WorkerJob(onChange, undefined, app.language.tag);
     app.signal.addEventListener('abort', () => this.end());
   }
 

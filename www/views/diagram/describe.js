@@ -76,5 +76,5 @@ export function describeStep({ number, at, who, events, arrow }, session, langua
     if (who[0]?.startsWith('n')) sentences.push(words.writes({ who: nameOf(who[0]) }));
     else sentences.push(number === 0 ? words.first : words.other({ number }));
   }
-  return tidySpaces(words.whole({ time: formatTime(at), sentences: joinSentences(sentences, tag) }));
+  return tidySpaces(words.whole({ time: formatTime(at), sentences: joinSentences(sentences, tag) }), tag);
 }

@@ -151,8 +151,8 @@ export class Surroundings {
 
     const verdict = source.live?.current?.verdict;
     if (verdict?.sentence === player.sentence) {
-      return html`<strong class="broken-guarantee">${verdict.title}</strong>
-        <span>${verdict.sentence}</span> <span class="guarantee-note">${verdict.note}</span>`;
+      return html`<strong class="broken-guarantee">${verdict.title}</strong> <span>${verdict.sentence}</span>
+        <span class="guarantee-note">${verdict.note}</span>`;
     }
 
     const recordedTask = source.recorded?.task;

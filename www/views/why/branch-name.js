@@ -63,7 +63,7 @@ export function branchName(claim, session, language) {
       return names.unchanged;
     default: {
       const name = kind === 'can-be-committed' ? names.commits : names.overwrites;
-      return tidySpaces(name({ node, index: values.slot, isSlot: session.vocabulary.slots === 'slots' }));
+      return tidySpaces(name({ node, index: values.slot, isSlot: session.vocabulary.slots === 'slots' }), tag);
     }
   }
 }

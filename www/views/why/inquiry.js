@@ -268,7 +268,7 @@ export class Inquiry {
     const standing = session.vocabulary.protocol === 'raft' ? ['elections'] : [];
     const offered = [...new Set([...suggested, ...standing, question])].map((each) => ({
       question: each,
-      label: tidySpaces(labelOf(each, namedView, words)),
+      label: tidySpaces(labelOf(each, namedView, words), this.#language.tag),
     }));
     // An earlier answer may have given the first question a label of its own, by which the reader would look for it.
     const isFitting = question === suggested[0];
@@ -296,7 +296,8 @@ export class Inquiry {
       // A question that the reader has picked keeps its label, unless that names the entry which replaced the subject.
       const isRelabeled = isFitting || answer.subject.kind === 'overwritten';
       const asked = offered.find((each) => each.question === question);
-      if (asked && isRelabeled) asked.label = tidySpaces(labelOfSubject(answer, view, words) ?? asked.label);
+      if (asked && isRelabeled)
+        asked.label = tidySpaces(labelOfSubject(answer, view, words) ?? asked.label, this.#language.tag);
       this.reply = { question, offered, answer, worded: wordAnswer(answer, session, this.#language) };
     } catch (error) {
       this.reply = { question, offered, error: errorMessage(error) };

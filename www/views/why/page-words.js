@@ -154,7 +154,7 @@ export function labelOfStep(text, { wasm, vocabulary, view }, { tag }) {
   };
   const [key, values] = splitStep(step, vocabulary.main_timer ?? '', wordArgument, tag);
   const label = /** @type {Record<string, string | Function | undefined>} */ (steps)[key];
-  return typeof label === 'function' ? tidySpaces(label(values)) : label;
+  return typeof label === 'function' ? tidySpaces(label(values), tag) : label;
 }
 
 /**
@@ -177,5 +177,5 @@ export function wordStepsAndTimes(text, source, session, language) {
       return label ? `${open}${label}${close}` : whole;
     },
   );
-  return tidySpaces(wordTimes(withLabels, source));
+  return tidySpaces(wordTimes(withLabels, source), language.tag);
 }

@@ -88,7 +88,7 @@ export class WatchedEntry {
     // The coordinator of two-phase commit discards its own entry.
     else if (this.#leader === this.#holder) last = words.nowDiscarded({ entry });
     else last = words.nowDiscardedFor({ entry, leader });
-    return { first: tidySpaces(words.watch({ entry })), last: tidySpaces(last) };
+    return { first: tidySpaces(words.watch({ entry }), language.tag), last: tidySpaces(last, language.tag) };
   }
 
   /**

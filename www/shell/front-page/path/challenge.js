@@ -100,7 +100,7 @@ export class Challenge {
   async #showLostWrite() {
     const stage = this.#stage;
     const app = this.#app;
-    const text = (await this.#story) ?? (await fetchScenario(LOST_WRITE_STORY));
+    const text = (await this.#story) ?? (await fetchScenario(LOST_WRITE_STORY, app.language.tag));
     await new Promise((done) => app.show('break', { name: LOST_WRITE_STORY, text, onOpen: done }));
 
     const { runId } = app.session;

@@ -64,8 +64,6 @@ export const editorTexts = defineMessages('lecture-editor', {
   addCurrent: 'Add the current run',
   /** The title of a part that was made of the current run. */
   myRun: 'A run of {protocol}',
-  /** The last caption of such a part, if the run is long. */
-  rest: 'The run goes on to its end.',
   emptyRun: 'Nothing has happened in the current run yet. Let it run first, or record a story.',
   added: '“{title}” is part {part}.',
   full: 'A lecture can have at most {max} parts. Remove one first.',
