@@ -23,7 +23,8 @@ export async function writePhoneTexts(from, to) {
     /** @type {Map<string, Record<string, string>>} */
     const files = new Map();
     for (const { message, text } of readTranslations(tag, 'stories', shown)) {
-      for (const path of message.sources ?? []) files.getOrInsert(basename(path, '.toml'), {})[message.english] = text;
+      const stories = message.sources?.filter((path) => path.endsWith('.toml')) ?? [];
+      for (const path of stories) files.getOrInsert(basename(path, '.toml'), {})[message.english] = text;
     }
 
     const folder = join(to, `stories-${tag}`);

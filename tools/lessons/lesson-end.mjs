@@ -67,10 +67,11 @@ export function switchesHtml(bugs, root, { tag, texts }) {
   const { breaking } = texts;
   const all = parseBugs(bugs);
   if (all.length === 0) return '';
+  const language = tag === 'en' ? '' : `lang=${tag}&amp;`;
   const items = all.map(({ bug, test }) => {
     const label = wordedRules(tag).find(({ name }) => name === bug)?.rule;
     if (!label) throw new Error(`Unknown bug "${bug}": expected a name from docs/bugs.md.`);
-    const link = `<a href="${root}?view=break&amp;bug=${bug}">${label}</a>`;
+    const link = `<a href="${root}?view=break&amp;${language}bug=${bug}">${label}</a>`;
     return `<li>${link}${test ? ` · ${breaking.test({ name: `<code>${test}</code>` })}` : ''}</li>`;
   });
   const command = `<a href="${root}docs/test-your-raft.html"><code>raft-playground test</code></a>`;
