@@ -210,7 +210,9 @@ async function withFewChunks(options, main, second) {
       );
     },
   };
-  return { ...options, inject: ['core'], plugins: [...(options.plugins ?? []), core] };
+  // esbuild skips the import of a library that has no side effects, which is harmless here.
+  const logOverride = /** @type {const} */ ({ 'ignored-bare-import': 'silent' });
+  return { ...options, logOverride, inject: ['core'], plugins: [...(options.plugins ?? []), core] };
 }
 
 /**
@@ -361,7 +363,8 @@ async function bundleRoom(from, to, options) {
     const script = join(from, `addons/room/${name}.js`);
     const plugins = [ownStyles, ...(name === 'phone' ? [compileOnly(isShownOnPhone)] : []), ...(options.plugins ?? [])];
     const entryPoints = [script, join(from, `addons/room/styles/room-${name}.css`)];
-    await build({ ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true });
+    const settings = { ...sharedOptions(to, { ...options, plugins }), entryPoints, splitting: true };
+    await build(name === 'phone' ? await withFewChunks(settings, script) : settings);
     await writePage(join(to, page), await readFile(join(from, 'addons/room', page), 'utf8'));
   }
 }
