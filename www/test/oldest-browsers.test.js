@@ -19,6 +19,7 @@ const NEWER_IN_SCRIPTS = {
   '.adoptedStyleSheets': 'shell/embed/shadow-styles.js uses <style> instead',
   '.replaceSync': 'the same',
   '.captureStackTrace': 'fflate calls it only if it exists',
+  '.Segmenter': 'without it, the search and the picture take each Chinese character for a word',
   '.wakeLock': 'without it, a lecture does not keep the screen awake',
   CompressionStream: 'core/session/share-link.js says that it is missing',
   DecompressionStream: 'the same',

@@ -20,6 +20,8 @@ const FROM_GERMAN = [
   [/^Eintrag (\d+) liegt auf /, 'entry $1 is on '],
   [/Einträge/, 'entries'],
   [/abgelehnt/, 'refused'],
+  [/(\S+) löschen/, 'delete $1'],
+  [/(\S+) weg\b/, 'del $1'],
   [/^erneut.*/, 'retry'],
 ];
 

@@ -16,6 +16,8 @@ use super::judge::Judge;
 const NOT_FACTS: &[(&str, &str)] = &[
     // It is always true, and only tells programs that the sentence has another form.
     ("committed", "replacement"),
+    // It is the key by which the web app translates the sentence, and is declared in one pair with that.
+    ("rule", "name"),
 ];
 
 /// By the kind of claim and the name of its value: whether a forgery has been rejected.
