@@ -381,6 +381,7 @@ impl Playground {
     }
 
     /// How this invariant was broken up to this moment, for translations.
+    #[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
     pub(crate) fn violation_kind(&self, invariant: &str) -> Option<&ViolationKind> {
         self.present().violation_kind(invariant)
     }
