@@ -83,7 +83,7 @@ test('the embedded source lacks only tests and workflows, and the build of the p
     'tools/shared/serve.mjs',
   ];
   // The build itself makes www/pkg/.
-  const external = ['./www/pkg/*', '#languages', '*.css?text'];
+  const external = ['./www/pkg/*', '#languages', '#messages', '*.css?text'];
   const options = { bundle: true, splitting: true, write: false, format: 'esm', packages: 'external', outdir: 'out' };
   await build({ ...options, absWorkingDir: SOURCE, entryPoints, external, logLevel: 'error' });
 });

@@ -134,6 +134,8 @@ async function install() {
   throw failure.reason;
 }
 
+/** A translation waits for this, so that both don't download at once. @type {Promise<unknown>} */
+let installation = Promise.resolve();
 /** The translations that are being stored. @type {Set<string>} */
 const pendingLanguages = new Set();
 
@@ -146,6 +148,7 @@ async function storeLanguage(tag) {
   if (pendingLanguages.has(tag)) return;
   pendingLanguages.add(tag);
   try {
+    await Promise.allSettled([installation]);
     const wanted = downloads.filter(({ language }) => language === tag);
     await storeMissing(await caches.open(CACHE), wanted);
   } finally {
@@ -288,7 +291,10 @@ async function answer(event, name) {
   return response;
 }
 
-worker.addEventListener('install', (/** @type {any} */ event) => event.waitUntil(install()));
+worker.addEventListener('install', (/** @type {any} */ event) => {
+  installation = install();
+  event.waitUntil(installation);
+});
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(activate()));
 worker.addEventListener('message', (/** @type {any} */ event) => {
   // register-worker.js sends this, because no worker has seen the requests of a first visit.
