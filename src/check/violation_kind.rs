@@ -17,7 +17,7 @@ pub(crate) struct ViolationKind {
     /// Selects the sentence: `two-leaders`.
     pub(crate) kind: &'static str,
     /// What the sentence names.
-    #[cfg_attr(test, ts(type = "Record<string, string | number>"))]
+    #[cfg_attr(test, ts(type = "Record<string, string | number | boolean>"))]
     pub(crate) values: Values,
 }
 

@@ -1880,7 +1880,7 @@ export interface ViolationCard {
   /** What `text` says, for the page to translate. It can change with any release, and a user's check has none. */
   kind?: string;
   /** What the sentence of that kind names. */
-  values?: Record<string, string | number>;
+  values?: Record<string, string | number | boolean>;
 }
 
 export interface View extends Partial<ClusterActivity> {}

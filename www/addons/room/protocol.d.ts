@@ -526,7 +526,7 @@ export interface ViolationKind {
   /** Selects the sentence: `two-leaders`. */
   kind: string;
   /** What the sentence names. */
-  values: Record<string, string | number>;
+  values: Record<string, string | number | boolean>;
 }
 
 /** What a class has answered. The room server stores this. */
