@@ -37,9 +37,9 @@ export const gapText = ({ invariant, cause }, tag) =>
 /**
  * A violation as values for a sentence that quotes it. The caption `broken` has these already.
  *
- * @param {{ text: string, kind?: string, values?: Record<string, string | number> }} violation has only a text if a
- *   user's own check has found it
- * @returns {Record<string, string | number> & { text: string }}
+ * @param {{ text: string, kind?: string, values?: Record<string, string | number | boolean> }} violation has only a
+ *   text if a user's own check has found it
+ * @returns {Record<string, string | number | boolean> & { text: string }}
  */
 export const violationValues = ({ text, kind, values }) => (kind ? { ...values, violation: kind, text } : { text });
 
