@@ -3,13 +3,12 @@
 import { expect, expectAccessible, test } from './fixtures.js';
 import { skipQuestions } from './folds.js';
 import { openPage, waitUntilReady } from './page.js';
-import { isLessonCurrent } from '../../tools/lessons/lesson-translations.mjs';
-import { CAPTIONS, isTranslated, skipUnlessTranslated } from './translated.js';
+import { CAPTIONS, isTranslated, skipUnlessLessonTranslated, skipUnlessTranslated } from './translated.js';
 
 const sentence = (page) => page.locator('.sentence');
 
 test('a German lesson answers in German, and counts in the English list, too', async ({ page }) => {
-  test.skip(!(await isLessonCurrent('de', 'majority')), 'the lesson is English until its translation is updated');
+  await skipUnlessLessonTranslated('de', 'majority');
   skipUnlessTranslated('de', 'course', 'stories', 'scene-table', 'protocol-words');
   await page.goto('/learn/de/majority.html');
   await skipQuestions(page);

@@ -4,8 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { filesOfLesson, lessonSizes } from '../../tools/lessons/lesson-sizes.mjs';
 import { expect, expectAccessible, test } from './fixtures.js';
 import { skipQuestions } from './folds.js';
-import { isLessonCurrent } from '../../tools/lessons/lesson-translations.mjs';
-import { skipUnlessTranslated } from './translated.js';
+import { skipUnlessLessonTranslated, skipUnlessTranslated } from './translated.js';
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
@@ -186,7 +185,7 @@ test('a lesson opens on a figure that plays up to its first question, unless the
 });
 
 test('a lesson ends with a link that switches its rule off', async ({ page }) => {
-  test.skip(!(await isLessonCurrent('de', 'figure-8')), 'the lesson is English until its translation is updated');
+  await skipUnlessLessonTranslated('de', 'figure-8');
   skipUnlessTranslated('de', 'break-it');
   await page.goto('/learn/de/figure-8.html');
   const link = page.locator('.switches li a').first();

@@ -1,8 +1,7 @@
 // The search field in a browser. www/test/search.test.js has what it finds, and scenarios.spec.js its use on Stories.
 
 import { expect, expectAccessible, test } from './fixtures.js';
-import { isLessonCurrent } from '../../tools/lessons/lesson-translations.mjs';
-import { skipUnlessTranslated } from './translated.js';
+import { skipUnlessLessonTranslated, skipUnlessTranslated } from './translated.js';
 
 test('the search loads when it is used, and works with keys alone', async ({ page }) => {
   const requests = [];
@@ -28,7 +27,7 @@ test('the search loads when it is used, and works with keys alone', async ({ pag
 });
 
 test('in a lesson, the reader keeps their place, and a result on the same page closes the list', async ({ page }) => {
-  test.skip(!(await isLessonCurrent('de', 'election')), 'the lesson is English until its translation is updated');
+  await skipUnlessLessonTranslated('de', 'election');
   skipUnlessTranslated('de', 'search');
   await page.goto('/learn/de/election.html');
   const field = page.getByRole('combobox', { name: 'Suchen' });

@@ -7,7 +7,7 @@ import { ENGLISH, loadLanguage } from '../core/texts/languages.js';
 import { frameOf } from '../views/stage/frame.js';
 import { basicMarks } from '../views/stage/legend.js';
 import { wasm } from './packages.js';
-import { isTranslated } from './translated.js';
+import { needs } from './translated.js';
 
 async function marksOf(protocol, { tag } = ENGLISH) {
   const session = new Session(wasm, {});
@@ -35,14 +35,15 @@ test('another protocol has them in its own words, and only those that it shows',
   assert.doesNotMatch(server.meaning, /epoch|timer/);
 });
 
-test('the legend is in the reader’s language', async () => {
+const LEGEND = ['basic-legend', 'protocol-words', 'picture'];
+
+test('the German legend has the words of its protocol', needs('de', ...LEGEND), async () => {
   const [server] = await marksOf('multi_paxos', await loadLanguage('de'));
-  if (isTranslated('de', 'basic-legend', 'protocol-words', 'picture')) {
-    assert.equal(server.meaning, 'Die Farbe steht für seinen Ballot.');
-  }
+  assert.equal(server.meaning, 'Die Farbe steht für seinen Ballot.');
+});
+
+test('the Chinese legend has no space between its sentences', needs('zh-Hans', ...LEGEND), async () => {
   const marks = await marksOf('raft', await loadLanguage('zh-Hans'));
-  if (isTranslated('zh-Hans', 'basic-legend', 'protocol-words', 'picture')) {
-    assert.equal(marks[0].meaning, '颜色代表它的任期。圆环是它的选举定时器。');
-    assert.equal(marks[2].name, '领导者');
-  }
+  assert.equal(marks[0].meaning, '颜色代表它的任期。圆环是它的选举定时器。');
+  assert.equal(marks[2].name, '领导者');
 });

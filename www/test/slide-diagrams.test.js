@@ -11,7 +11,7 @@ import { TRANSITIONS } from '../teaching/diagrams/roles.js';
 import { diagramTexts } from '../teaching/diagrams/texts.js';
 import { ROLE_MARK } from '../views/stage/role-marks.js';
 import { wasm } from './packages.js';
-import { isTranslated } from './translated.js';
+import { isTranslated, needs } from './translated.js';
 
 const readScenes = async (story) => (await readRecording('www', story)).scenes;
 const roleOf = ({ mark }) => Object.keys(ROLE_MARK).find((role) => ROLE_MARK[role] === mark);
@@ -46,10 +46,14 @@ for (const tag of LANGUAGES) {
   });
 }
 
-test('a diagram has the words of its language', () => {
-  if (isTranslated('de', 'slide-diagrams')) assert.match(diagramHtml('roles', 'de'), />Kandidat</);
-  if (isTranslated('zh-Hans', 'slide-diagrams')) assert.match(diagramHtml('roles', 'zh-Hans'), />候选者</);
-});
+for (const [tag, candidate] of [
+  ['de', />Kandidat</],
+  ['zh-Hans', />候选者</],
+]) {
+  test(`in ${tag}, a diagram has the words of its language`, needs(tag, 'slide-diagrams'), () => {
+    assert.match(diagramHtml('roles', tag), candidate);
+  });
+}
 
 test('the roles change in the built-in stories just as the arrows say', async () => {
   const seen = new Set();
