@@ -1,12 +1,7 @@
 // Finds the English that the Rust source declares with the macros of src/protocol/sentence.rs.
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { isString, readRustFiles, textOf, tokensOf } from './rust-source.mjs';
 
-const ROOT = join(import.meta.dirname, '../..');
-const TEST_FILE = /[/_]tests(\/|\.rs$)/;
-
-/** A comment, a raw string, a string, a character, a word or an operator. */
-const TOKEN = /\/\/.*|\br(#*)"[^]*?"\1|"(?:\\[^]|[^"\\])*"|'(?:\\.|[^'\\])'|\w+|=>|[=!]=|\S/g;
+const MACROS = ['sentence', 'refusal', 'reason', 'claim', 'violation'];
 
 /** @typedef {'sentence' | 'refusal' | 'reason' | 'claim' | 'violation'} Macro */
 
@@ -46,13 +41,6 @@ function splitList(tokens) {
   return items;
 }
 
-/** The text of a string literal. @param {string} literal */
-export const textOf = (literal) =>
-  literal
-    .slice(1, -1)
-    .replace(/\\\n\s*/g, '')
-    .replace(/\\(.)/g, '$1');
-
 /**
  * The texts that an expression can result in, without those that it compares with or passes to a function.
  *
@@ -62,7 +50,7 @@ function choicesOf(expression) {
   const literals = expression.filter((token, at) => {
     const isBranch = ['{', '=>'].includes(expression[at - 1]) && !['=>', '|'].includes(expression[at + 1]);
     const isWording = at === 0 || expression[at - 3] === 'format' || expression.includes('verb');
-    return token.startsWith('"') && (isBranch || isWording);
+    return isString(token) && (isBranch || isWording);
   });
   const choices = literals.map((literal) => textOf(literal).replace(/\{[^}]*\}/g, '…'));
   if (expression[0] === 'if' && choices.length === 1) choices.push(expression.includes('new') ? '' : '…');
@@ -82,21 +70,22 @@ function describeHole(expression, before) {
   const choices = choicesOf(isVariable ? readUntil(before, definition + 2, ';') : expression);
   if (choices.length > 0) return `[${choices.join('|')}]`;
 
-  const name = expression.join('').match(/^[&*]?([\w.]+)/)?.[1];
-  return `[${name && !['if', 'match'].includes(expression[0]) ? name.replace(/\.(to_string|clone)$/, '') : '…'}]`;
+  const [, name] = /^[&*]?([\w.]+)/.exec(expression.join('')) ?? [];
+  if (!name || ['if', 'match'].includes(expression[0])) return '[…]';
+  return `[${name.replace(/\.(to_string|clone)$/, '')}]`;
 }
 
 /**
- * @param {string} source of a Rust file
+ * @param {string} code of a Rust file
  * @returns {Generator<{ macro: string, kind: string, values: string[], template: string }>}
  */
-export function* findDeclarations(source) {
-  const [code] = source.split('#[cfg(test)]\nmod tests {');
-  const tokens = (code.match(TOKEN) ?? []).filter((token) => !token.startsWith('//'));
+export function* findDeclarations(code) {
+  const tokens = tokensOf(code);
   for (const [at, macro] of tokens.entries()) {
-    const isCall = /^(sentence|refusal|reason|claim|violation)$/.test(macro) && tokens[at + 1] === '!';
+    const isCall = MACROS.includes(macro) && tokens[at + 1] === '!';
     if (!isCall) continue;
 
+    // `"kind"(name, name = expression), "template", expression, expression`
     const [[kind, , ...declared], [literal], ...wording] = splitList(readUntil(tokens, at + 3));
     const before = tokens.slice(tokens.lastIndexOf('fn', at) + 1, at);
     const template = textOf(literal).replaceAll('{}', () => describeHole(wording.shift() ?? [], before));
@@ -109,13 +98,12 @@ export function* findDeclarations(source) {
 /** @returns {Record<Macro, Map<string, Kind>>} the kinds of each macro, in the order of the source */
 export function scanSentences() {
   /** @type {Record<string, Map<string, Kind>>} */
-  const found = { sentence: new Map(), refusal: new Map(), reason: new Map(), claim: new Map(), violation: new Map() };
-  const files = globSync('src/**/*.rs', { cwd: ROOT }).map((file) => file.replaceAll('\\', '/'));
+  const found = Object.fromEntries(MACROS.map((macro) => [macro, new Map()]));
 
-  for (const file of files.filter((name) => !TEST_FILE.test(name)).sort()) {
-    const source = readFileSync(join(ROOT, file), 'utf8').replaceAll('\r\n', '\n');
-    if (!/\b(sentence|refusal|reason|claim|violation)!\(/.test(source)) continue;
-    for (const { macro, kind, values, template } of findDeclarations(source)) {
+  for (const { file, code } of readRustFiles('src/**/*.rs')) {
+    // Most files have none, and splitting them into tokens would take most of the time.
+    if (!MACROS.some((macro) => code.includes(`${macro}!`))) continue;
+    for (const { macro, kind, values, template } of findDeclarations(code)) {
       const known = found[macro].get(kind);
       found[macro].set(kind, {
         values: [...new Set([...(known?.values ?? []), ...values])],

@@ -1,9 +1,5 @@
 // Finds the English that Rust puts into a claim outside its template, in helper functions and in tables.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-
-const ROOT = join(import.meta.dirname, '../..');
-const COMMENT_OR_STRING = /\/\/.*|"(?:\\[^]|[^"\\])*"/g;
+import { isString, readRustFiles, textOf, tokensOf, withoutComments } from './rust-source.mjs';
 
 /** @param {string} line */
 const indentationOf = (line) => line.search(/\S/);
@@ -28,9 +24,10 @@ function blockAt(lines, start) {
  * @throws {Error} if the code has moved, because readers would silently get English
  */
 export function readBlock(file, ...anchors) {
-  let lines = readFileSync(join(ROOT, file), 'utf8').split(/\r?\n/);
+  const [{ code }] = readRustFiles(file);
+  let lines = withoutComments(code).split('\n');
   for (const anchor of anchors) {
-    const start = lines.findIndex((line) => line.includes(anchor) && !line.trimStart().startsWith('//'));
+    const start = lines.findIndex((line) => line.includes(anchor));
     if (start < 0) throw new Error(`cannot extract the English of ${file}: \`${anchor}\` is no longer there`);
     lines = blockAt(lines, start);
   }
@@ -51,15 +48,7 @@ export const findBlocks = (lines, pattern) =>
  *
  * @param {string[]} lines
  */
-export function stringsIn(lines) {
-  const literals = (lines.join('\n').match(COMMENT_OR_STRING) ?? []).filter((token) => token.startsWith('"'));
-  return literals.map((literal) =>
-    literal
-      .slice(1, -1)
-      .replace(/\\\n\s*/g, '')
-      .replace(/\\(.)/g, '$1'),
-  );
-}
+export const stringsIn = (lines) => tokensOf(lines.join('\n')).filter(isString).map(textOf);
 
 /**
  * The phrases of a block, one per line. A single word is left out, because most are names for programs.

@@ -1,23 +1,17 @@
 // For the extractors of single words, which only a run that happens to use them would show.
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readRustFiles, withoutComments } from './rust-source.mjs';
 
 /** @import { Message } from './po-files.mjs' */
 
-const ROOT = join(import.meta.dirname, '../..');
-
 /**
- * @param {string[]} globs of Rust files, whose tests are left out
+ * @param {string[]} globs of Rust files, whose tests and comments are left out
  * @param {RegExp} pattern global, with one group
  * @returns {string[]} what the group has matched
  * @throws {Error} if nothing matches, because readers would silently get English
  */
 export function findInRust(globs, pattern) {
-  const files = globSync(globs, { cwd: ROOT }).sort();
-  const words = files.flatMap((file) => {
-    const [code] = readFileSync(join(ROOT, file), 'utf8').split(/^#\[cfg\(test\)\]\s+mod tests \{/m);
-    return [...code.matchAll(pattern)].map(([, word]) => word);
-  });
+  const matches = readRustFiles(...globs).flatMap(({ code }) => [...withoutComments(code).matchAll(pattern)]);
+  const words = matches.map(([, word]) => word);
   if (words.length === 0) throw new Error(`${pattern} finds nothing to translate in ${globs.join(', ')}`);
   return words;
 }
