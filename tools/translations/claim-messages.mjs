@@ -17,8 +17,15 @@ const LEGEND =
   'Write one ICU message from the placeholders below. NAME_count is the length of a list of servers, has_NAME is ' +
   'true if a value is present, and text in backticks must stay as it is.';
 
-/** The kinds that only "Why?" itself shows, or that it words as the faults of an experiment. @param {Kind} kind */
-export const isAboutExperiment = ({ sources }) => sources.every((file) => file.includes('/why/experiments/'));
+/**
+ * @param {Map<string, Kind>} kinds that the source declares
+ * @param {Record<string, Guide>} guides by kind
+ * @throws {Error} if a guide has no kind, because its messages would silently lose their facts and variants
+ */
+export function requireKinds(kinds, guides) {
+  const unknown = Object.keys(guides).find((name) => !kinds.has(name));
+  if (unknown) throw new Error(`no \`claim!\` declares the kind "${unknown}"`);
+}
 
 /**
  * @param {string} key

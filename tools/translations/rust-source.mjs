@@ -1,6 +1,6 @@
 // Reads the Rust source for the extractors, so that they all agree on what is a test, a comment and a string.
 import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -31,7 +31,7 @@ function findFiles(glob) {
 export function readRustFiles(...globs) {
   const files = [...new Set(globs.flatMap(findFiles))].sort();
   return files.map((file) => {
-    const [code] = readFileSync(join(ROOT, file), 'utf8').replaceAll('\r\n', '\n').split(TEST_MODULE);
+    const [code] = readFileSync(resolve(ROOT, file), 'utf8').replaceAll('\r\n', '\n').split(TEST_MODULE);
     return { file, code };
   });
 }

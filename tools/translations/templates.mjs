@@ -14,15 +14,30 @@ export const EXTRACTED_CATALOGS = readdirSync(join(import.meta.dirname, 'extract
   .filter((name) => /^\w[\w-]*\.mjs$/.test(name))
   .map((name) => name.replace('.mjs', ''));
 
+/**
+ * @param {string} catalog
+ * @param {any} wasm
+ */
+async function extractCatalog(catalog, wasm) {
+  /** @type {{ extract: Extractor }} */
+  const { extract } = await import(`./extractors/${catalog}.mjs`);
+  try {
+    return await extract(wasm);
+  } catch (cause) {
+    // Whoever gets this error has usually edited other code, and doesn't know that an extractor reads it.
+    const problem = /** @type {Error} */ (cause).message;
+    const remedy = `If you have moved or renamed code, adapt tools/translations/extractors/${catalog}.mjs to it.`;
+    throw new Error(`cannot extract the English of the catalog ${catalog}: ${problem}\n${remedy}`, { cause });
+  }
+}
+
 /** @param {any} wasm the package of the workers */
 export async function writeTemplates(wasm) {
   mkdirSync(TEMPLATES, { recursive: true });
   for (const catalog of EXTRACTED_CATALOGS) {
-    /** @type {{ extract: Extractor }} */
-    const { extract } = await import(`./extractors/${catalog}.mjs`);
     const path = join(TEMPLATES, `${catalog}.json`);
     // A test may be reading the file while another one builds the page.
-    writeFileSync(`${path}.${process.pid}`, JSON.stringify(await extract(wasm)));
+    writeFileSync(`${path}.${process.pid}`, JSON.stringify(await extractCatalog(catalog, wasm)));
     renameSync(`${path}.${process.pid}`, path);
   }
 }

@@ -1,10 +1,11 @@
 // The claims of answers and of the reasons of questions. www/core/texts/claim-facts.js derives the facts named here.
-import { claimMessages, isAboutExperiment } from '../claim-messages.mjs';
+import { claimMessages, requireKinds } from '../claim-messages.mjs';
 import { scanSentences } from '../rust-sentences.mjs';
-import { findBlocks, readBlock, stringsIn } from '../rust-wording.mjs';
+import { findBlocks, stringsIn } from '../rust-wording.mjs';
 
 /** @import { Guide } from '../claim-messages.mjs' */
 /** @import { Message } from '../po-files.mjs' */
+/** @import { Kind } from '../rust-sentences.mjs' */
 
 const ELECTIONS = 'src/playground/why/wording/elections.rs';
 const ENTRIES = 'src/playground/why/wording/entries.rs';
@@ -23,6 +24,10 @@ const MECHANISMS = {
   two_phase_commit: ['src/protocols/two_phase_commit.rs', 'fn rule_for'],
   eventual: ['src/protocols/eventual.rs', 'fn rule_for'],
 };
+/** An arm for the mechanisms that a protocol doesn't have. */
+const NO_RULE = /=>[\s{]*(return )?None\b/;
+/** What an arm can have before its rule, such as `Raft §5.2`. */
+const SECTION = /§[\d.]*\d$/;
 
 const PROTOCOL =
   'raft, multi_paxos, viewstamped, two_phase_commit, eventual or single_server, for words such as term, ballot and ' +
@@ -250,30 +255,53 @@ const COMPARISONS = {
   },
 };
 
-/** @returns {Message[]} */
-function mechanismMessages() {
-  return Object.entries(MECHANISMS).flatMap(([protocol, [file, anchor]]) =>
-    findBlocks(readBlock(file, anchor), /Mechanism::.*=>/).flatMap((arm) => {
-      const english = stringsIn(arm).at(-1);
-      if (english === undefined) return [];
-      return [...arm[0].matchAll(/Mechanism::(\w+)/g)].map(([, variant]) => {
-        const name = variant.replace(/\B[A-Z]/g, '-$&').toLowerCase();
-        return { key: `mechanism.${protocol}.${name}`, english, values: [], sources: [file] };
-      });
-    }),
-  );
+/**
+ * The messages for the general rules of a protocol.
+ *
+ * @param {[string, string[]]} entry of `MECHANISMS`
+ * @returns {Message[]}
+ */
+function mechanismMessages([protocol, [file, anchor]]) {
+  const arms = findBlocks(/Mechanism::.*=>/, file, anchor).filter((arm) => !NO_RULE.test(arm.join(' ')));
+  return arms.flatMap((arm) => {
+    const variants = [...arm[0].matchAll(/Mechanism::(\w+)/g)].map(([, variant]) => variant);
+    const english = stringsIn(arm).at(-1);
+    if (!english || SECTION.test(english)) throw new Error(`${file}: the rule for ${variants[0]} is no string literal`);
+
+    return variants.map((variant) => {
+      const name = variant.replace(/\B[A-Z]/g, '-$&').toLowerCase();
+      return { key: `mechanism.${protocol}.${name}`, english, values: [], sources: [file] };
+    });
+  });
+}
+
+/**
+ * @param {string} name
+ * @param {Kind} kind
+ */
+function hasMessage(name, { sources }) {
+  const isOnlyIn = (/** @type {string} */ directory) => sources.every((file) => file.includes(directory));
+  // Only programs get the claims in compat/, and experiments.mjs extracts those about experiments.
+  return !WITHOUT_MESSAGE.includes(name) && !isOnlyIn('/why/compat/') && !isOnlyIn('/why/experiments/');
+}
+
+/**
+ * @param {string} name
+ * @param {Kind} kind
+ */
+function kindMessages(name, kind) {
+  const { facts, ...guide } = GUIDES[name] ?? {};
+  const hasOneProtocol = kind.sources.length === 1 && /^src\/(raft|protocols)\//.test(kind.sources[0]);
+  return claimMessages(name, kind, { ...guide, facts: hasOneProtocol ? facts : { ...facts, protocol: PROTOCOL } });
 }
 
 /** @returns {Message[]} */
 export function extract() {
-  const shown = [...scanSentences().claim].filter(([name, kind]) => {
-    const isOnlyForPrograms = kind.sources.every((file) => file.includes('/why/compat/'));
-    return !WITHOUT_MESSAGE.includes(name) && !isOnlyForPrograms && !isAboutExperiment(kind);
-  });
-  const messages = shown.flatMap(([name, kind]) => {
-    const { facts, ...guide } = GUIDES[name] ?? {};
-    const isShared = kind.sources.some((file) => !/^src\/(raft|protocols)\//.test(file)) || kind.sources.length > 1;
-    return claimMessages(name, kind, { ...guide, facts: { ...facts, ...(isShared && { protocol: PROTOCOL }) } });
-  });
-  return [...messages, ...claimMessages('winners-log', {}, COMPARISONS), ...mechanismMessages()];
+  const kinds = scanSentences().claim;
+  requireKinds(kinds, GUIDES);
+  return [
+    ...[...kinds].flatMap(([name, kind]) => (hasMessage(name, kind) ? kindMessages(name, kind) : [])),
+    ...claimMessages('winners-log', {}, COMPARISONS),
+    ...Object.entries(MECHANISMS).flatMap(mechanismMessages),
+  ];
 }

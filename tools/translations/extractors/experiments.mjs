@@ -1,6 +1,6 @@
 // The claims about experiments, injected bugs and the rules that events follow. www/views/why/claim-words.js and
 // fault-words.js put them together, and derive the facts named here.
-import { claimMessages } from '../claim-messages.mjs';
+import { claimMessages, requireKinds } from '../claim-messages.mjs';
 import { scanSentences } from '../rust-sentences.mjs';
 import { findBlocks, pairsIn, readBlock } from '../rust-wording.mjs';
 
@@ -184,7 +184,7 @@ function actMessages() {
 /** @returns {Message[]} */
 const ruleMessages = () =>
   RULES.flatMap((file) =>
-    findBlocks(readBlock(file), /fn (named_)?rule\(/)
+    findBlocks(/fn (named_)?rule\(/, file)
       .flatMap(pairsIn)
       .map(([name, english]) => ({ key: `rule.${name}`, english, values: [], sources: [file] })),
   );
@@ -192,6 +192,7 @@ const ruleMessages = () =>
 /** @returns {Message[]} */
 export function extract() {
   const kinds = scanSentences().claim;
+  requireKinds(kinds, KINDS);
   return [
     ...Object.entries(KINDS).flatMap(([name, guide]) => claimMessages(name, kinds.get(name) ?? {}, guide)),
     ...Object.entries(PARTS).flatMap(([name, guide]) => claimMessages(name, {}, guide)),
