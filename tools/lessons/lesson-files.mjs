@@ -64,6 +64,17 @@ function anchorsIn(text, original) {
 }
 
 /**
+ * An editor on Windows may have added a byte order mark and carriage returns, which would hide the front matter.
+ *
+ * @param {string} path of a lesson
+ */
+export async function readParts(path) {
+  const source = new TextDecoder().decode(await readFile(path)).replaceAll('\r\n', '\n');
+  const [, head = '', ...parts] = source.split(/^---\n/m);
+  return { head, text: parts.join('---\n') };
+}
+
+/**
  * @param {string} folder
  * @returns {Promise<Lesson[]>} without what a translation takes from its original
  */
@@ -72,7 +83,7 @@ async function readFolder(folder) {
   const files = all.filter((file) => /^\d+-.*\.md$/.test(file)).sort();
   return Promise.all(
     files.map(async (file) => {
-      const [, head = '', text = ''] = (await readFile(join(folder, file), 'utf8')).split(/^---\n/m);
+      const { head, text } = await readParts(join(folder, file));
       const entries = [...head.matchAll(/^(\w+): *(.*(?:\n .*)*)$/gm)].map(([, name, value]) => [name, value]);
       return { ...Object.fromEntries(entries), name: file.replace(/^\d+-|\.md$/g, ''), file: join(folder, file), text };
     }),

@@ -1,7 +1,7 @@
 // What a translator does with the files of the lessons: see their status, and start one.
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { TRANSLATED_FIELD, movedToEdition, pairLessons } from './lesson-files.mjs';
+import { TRANSLATED_FIELD, movedToEdition, pairLessons, readParts } from './lesson-files.mjs';
 
 /**
  * Readers get a lesson in English unless it is current.
@@ -48,8 +48,8 @@ export async function isLessonCurrent(tag, name) {
  * @param {string} tag
  */
 export async function startLesson({ path, originalPath }, tag) {
-  const [, head, ...text] = (await readFile(originalPath, 'utf8')).split(/^---\n/m);
+  const { head, text } = await readParts(originalPath);
   const fields = head.split(/^(?=\w)/m).filter((field) => TRANSLATED_FIELD.test(field.split(':')[0]));
   await mkdir(dirname(path), { recursive: true });
-  await writeFile(path, ['', fields.join(''), movedToEdition(text.join('---\n'), tag)].join('---\n'), { flag: 'wx' });
+  await writeFile(path, ['', fields.join(''), movedToEdition(text, tag)].join('---\n'), { flag: 'wx' });
 }

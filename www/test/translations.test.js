@@ -90,6 +90,14 @@ test('a lesson is English until its translation is marked, and again once the En
   assert.equal((await statusOf()).status, 'current');
 });
 
+test('a lesson counts as an editor on Windows saves it', async (context) => {
+  const { missing, shown } = await startCourse(context);
+  await markCurrent(missing);
+  const expected = await shown();
+  await writeFile(missing.path, `\ufeff${(await readFile(missing.path, 'utf8')).replaceAll('\n', '\r\n')}`);
+  assert.deepEqual(await shown(), expected);
+});
+
 test('a Chinese heading has the anchor of its original, and short Chinese terms count', async (context) => {
   const { missing, edit, shown } = await startCourse(context);
   await edit(missing.path, 'One vote each\n', '每台 1 票\n\n*任期*和 *f*。\n\n> **选举安全性**。至多一个。\n');
