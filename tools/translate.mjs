@@ -6,7 +6,7 @@ import { join, relative } from 'node:path';
 import { lessonStatuses, startLesson } from './lessons/lesson-translations.mjs';
 import { LOCALES, TRANSLATIONS } from './shared/languages.mjs';
 import { loadSimulation } from './shared/simulation.mjs';
-import { updateArchive } from './translations/archive.mjs';
+import { readArchive, updateArchive } from './translations/archive.mjs';
 import { findCatalogModules, readMessages } from './translations/catalog-modules.mjs';
 import { mergeEntries } from './translations/merge.mjs';
 import { poName, readEntries, writeEntries } from './translations/po-files.mjs';
@@ -120,6 +120,8 @@ async function main(typedTag, chosen) {
   if (rows.length > 0) printProgress(rows);
   await updateLessons(tag, chosen);
   if (problems.length > 0) throw new Error(`the build would fail until you correct this:\n${problems.join('\n')}`);
+  // The build checks this file, too.
+  readArchive(tag);
 }
 
 main(process.argv[2] ?? '', process.argv.slice(3)).catch((error) => {

@@ -2,7 +2,7 @@
 // forgets a sentence once it is reworded, so its translation moves to archive.po, which only grows.
 import { ICU_FLAG, readEntries, writeEntries } from './po-files.mjs';
 import { readTemplate } from './templates.mjs';
-import { isTranslated } from './translations.mjs';
+import { isTranslated, readTranslations } from './translations.mjs';
 
 /** @import { Wording } from './compile.mjs' */
 /** @import { Entry } from './po-files.mjs' */
@@ -31,14 +31,21 @@ function readFormerEntries(tag) {
 /**
  * @param {string} tag
  * @returns {Wording[]} a plain message is a sentence of a story, and any other one is a generated sentence
+ * @throws {Error} that lists the invalid translations in archive.po
  */
-export const readArchive = (tag) =>
-  readFormerEntries(tag)
+export function readArchive(tag) {
+  const wordings = readFormerEntries(tag)
     .filter(isTranslated)
     .map(({ english, translation, flags }) => ({
       message: { english, isPlain: !flags.includes(ICU_FLAG) },
       text: translation,
     }));
+
+  // Only for its checks, because a translator who corrects a word may edit this file, too.
+  const messages = wordings.map(({ message }) => message);
+  readTranslations(tag, ARCHIVE, messages);
+  return wordings;
+}
 
 /**
  * Call this before an update removes any entry.

@@ -12,6 +12,7 @@ after(() => rmSync(root, { recursive: true }));
 
 const STAGE = 'www/locales/fr/stage.po';
 const STORIES = 'www/locales/fr/stories.po';
+const ARCHIVE = 'www/locales/fr/archive.po';
 const CAPTION = 'Five servers have to agree, so they elect a leader.';
 
 const read = (path) => readFileSync(join(root, path), 'utf8');
@@ -74,12 +75,12 @@ test('a changed English text replaces its translation at once, but a stored stor
   assert.match(translate('fr').stdout, /fr\/stage\.po +1 +1 +\d+/);
   assert.ok(read(STAGE).includes('#, fuzzy\n#| msgid "Next"\nmsgctxt "next"\nmsgid "Continue"\nmsgstr "Suivant"'));
   assert.ok(read(STORIES).includes(`#, fuzzy\n#| msgid "${CAPTION}"\nmsgid "${reworded}"`));
-  assert.ok(read('www/locales/fr/archive.po').includes(`msgid "${CAPTION}"`));
+  assert.ok(read(ARCHIVE).includes(`msgid "${CAPTION}"`));
   assert.deepEqual(inFrench(expression), expected);
 });
 
 test('a second update changes nothing', () => {
-  const files = () => [STAGE, STORIES, 'www/locales/fr/archive.po'].map(read);
+  const files = () => [STAGE, STORIES, ARCHIVE].map(read);
   const before = files();
   assert.equal(translate('fr', 'stage', 'stories').status, 0);
   assert.deepEqual(files(), before);
@@ -89,6 +90,16 @@ test('a lesson starts as a copy, and counts once it has the checksum that the re
   const [line] = /translates: \w+/.exec(translate('fr', 'lessons/election').stdout);
   edit('www/teaching/course/lessons/fr/03-election.md', '---\n', `---\n${line}\n`);
   assert.match(translate('fr', 'lessons/election').stdout, /^1 of \d+ lessons are translated/m);
+});
+
+test('a wrong placeholder in the archive fails the command and the build', () => {
+  const before = read(ARCHIVE);
+  const entry = '#, icu-message-format\nmsgid "{node} has left."\nmsgstr "{nom} est parti."\n';
+  writeFileSync(join(root, ARCHIVE), `${before}\n${entry}`);
+  const problem = /fr\/archive\.po, msgid "\{node\} has left\.": \{nom\} is no placeholder/;
+  assert.match(translate('fr', 'stage').stderr, problem);
+  assert.match(inFrench('texts.back'), problem);
+  writeFileSync(join(root, ARCHIVE), before);
 });
 
 test('a wrong placeholder fails the command and the build, and the translation is kept', () => {
