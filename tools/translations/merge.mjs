@@ -93,3 +93,16 @@ export function mergeEntries(messages, entries) {
     updateEntry(message, byIdentity.get(identityOf(message)) ?? findPredecessor(message, outdated)),
   );
 }
+
+/**
+ * The keys whose translation a merge has lost. A sentence without a key is not lost, because the archive keeps it.
+ *
+ * @param {Entry[]} before
+ * @param {Entry[]} after
+ * @returns {string[]}
+ */
+export function findDropped(before, after) {
+  const kept = new Set(after.map(({ translation }) => translation));
+  const dropped = before.filter(({ translation }) => translation !== '' && !kept.has(translation));
+  return dropped.flatMap(({ key }) => key ?? []);
+}

@@ -86,6 +86,11 @@ test('a second update changes nothing', () => {
   assert.deepEqual(files(), before);
 });
 
+test('an update says which translations it removes', () => {
+  writeFileSync(join(root, STAGE), `${read(STAGE)}\nmsgctxt "gone"\nmsgid "Gone"\nmsgstr "Parti"\n`);
+  assert.match(translate('fr', 'stage').stdout, /^Removed from .*stage\.po, because their English is gone: gone$/m);
+});
+
 test('a lesson starts as a copy, and counts once it has the checksum that the report gives', () => {
   const [line] = /translates: \w+/.exec(translate('fr', 'lessons/election').stdout);
   edit('www/teaching/course/lessons/fr/03-election.md', '---\n', `---\n${line}\n`);
