@@ -7,6 +7,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { glossaryTexts } from '../../www/core/texts/glossary.js';
+import { languageName } from '../../www/core/texts/language-name.js';
 import { loadLanguage } from '../../www/core/texts/languages.js';
 import { bookTexts } from '../../www/teaching/course/texts/book.js';
 import { resultTexts } from '../../www/teaching/course/texts/results.js';
@@ -71,8 +72,8 @@ function htmlOf({ text, anchors }) {
  */
 
 /**
- * A lesson takes other characters than ASCII at the end of its address for punctuation, so a name that ends with one
- * yields to the English.
+ * The anchor of a term. A page treats non-ASCII characters at the end of its URL as stray punctuation, so a name that
+ * ends with one gets the anchor of the English term.
  *
  * @param {string} name of a term
  * @param {string} english
@@ -166,8 +167,7 @@ const linksToLanguages = ({ folder }, name) =>
     .filter((other) => other.folder !== folder)
     .map(({ tag, folder: other }) => {
       const way = `${wayTo(folder, other)}${name === 'index' ? '' : `${name}.html`}`;
-      const ownName = new Intl.DisplayNames(tag, { type: 'language' }).of(tag);
-      return `<a href="${way}" hreflang="${tag}" lang="${tag}">${ownName}</a>`;
+      return `<a href="${way}" hreflang="${tag}" lang="${tag}">${languageName(tag)}</a>`;
     })
     .join('');
 
@@ -246,11 +246,11 @@ ${content}
  */
 function endHtml(edition, lesson, next) {
   const { texts } = edition;
-  const isEnglish = next && next.tag !== edition.tag;
-  const title = next && (isEnglish ? `<b lang="en">${escapeXml(next.title)}</b>` : escapeXml(next.title));
-  const link = next
-    ? `<a class="button primary next" href="${next.name}.html"><span>${texts.next}</span> ${title}</a>`
-    : `<a class="button primary next" href="./"><span>${texts.end}</span> ${texts.allLessons}</a>`;
+  let link = `<a class="button primary next" href="./"><span>${texts.end}</span> ${texts.allLessons}</a>`;
+  if (next) {
+    const title = next.tag === edition.tag ? escapeXml(next.title) : `<b lang="en">${escapeXml(next.title)}</b>`;
+    link = `<a class="button primary next" href="${next.name}.html"><span>${texts.next}</span> ${title}</a>`;
+  }
   return `<nav class="end" aria-label="${escapeXml(texts.next)}"${langOf(edition, lesson)}>${link}</nav>`;
 }
 

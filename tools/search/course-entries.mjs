@@ -34,7 +34,7 @@ function otherNames(group, name, tag) {
  *
  * @param {string} english the name of a term
  */
-const translationsOf = (english) => editions.flatMap(({ glossary }) => glossary.terms[english].name);
+const translationsOf = (english) => editions.map(({ glossary }) => glossary.terms[english].name);
 
 /**
  * @param {Pick<Edition, 'tag' | 'folder' | 'texts'>} edition
@@ -76,10 +76,10 @@ function sectionEntry({ tag, folder, texts }, { lesson, href, heading, lines, sp
 export function courseEntries(edition, lessons) {
   const { tag, folder, texts } = edition;
   const sections = lessons.flatMap(sectionsOfLesson);
-  const places = [...locateTerms(edition.glossary, sections)];
-  const englishNames = Object.keys(edition.glossary.terms);
-  const glossary = places.map(([{ meaning, name }, { spellings, section }], at) => {
-    const english = englishNames[at];
+  const places = locateTerms(edition.glossary, sections);
+  const glossary = Object.entries(edition.glossary.terms).map(([english, term]) => {
+    const { name, meaning } = term;
+    const { spellings = [], section } = places.get(term) ?? {};
     const synonyms = otherNames('synonyms', english, tag);
     const names = [...new Set([name, english, ...translationsOf(english), ...spellings, ...synonyms])];
     /** @type {Entry} */

@@ -148,6 +148,7 @@ function endingRules(list, kept) {
  * @returns {Grammar}
  */
 export function grammarOf(tag) {
+  // The English of these messages only shows a translator what to write, so an untranslated one adds nothing.
   const samples = searchTexts('en').grammar;
   const translated = searchTexts(tag).grammar;
   const own = (/** @type {keyof typeof samples} */ name) =>

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { editions } from '../lessons/book.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { readManual } from '../manual/manual.mjs';
-import { LANGUAGES } from '../shared/languages.mjs';
 import { openEdition } from '../site/overview-parts.mjs';
 import { courseEntries } from './course-entries.mjs';
 import { docsEntries } from './docs-entries.mjs';
@@ -18,10 +17,9 @@ import { storyEntries } from './story-entries.mjs';
 export async function writeSearchIndex(sources, to) {
   await mkdir(to, { recursive: true });
   await writeFile(join(to, 'docs.json'), JSON.stringify(docsEntries(await readManual(join(sources.from, '..')))));
-  for (const tag of LANGUAGES) {
-    // A language can have the stories without the course.
-    const course = editions.find((edition) => edition.tag === tag) ?? editions[0];
-    const lessons = await readLessons(course.tag);
+  for (const course of editions) {
+    const { tag } = course;
+    const lessons = await readLessons(tag);
     const entries = [...courseEntries(course, lessons), ...storyEntries(await openEdition(sources, tag, ''), lessons)];
     await writeFile(join(to, `${tag}.json`), JSON.stringify({ grammar: grammarOf(tag), entries }));
   }

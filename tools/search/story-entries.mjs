@@ -43,6 +43,11 @@ export function storyEntries({ stories, words, wasm, link, translate }, lessons)
     const description = translatedStory.replace(/\s+/g, ' ').replaceAll('`', '');
     const isSpoiler = asked.has(name);
     const isTranslated = translate(title) !== title;
+    const isStoryTranslated = translatedStory !== story;
+    /** @type {Entry['english']} */
+    const english = [];
+    if (!isTranslated) english.push('title');
+    if (!isStoryTranslated) english.push('text');
     const card = words.cards[/** @type {keyof typeof words.cards} */ (name)];
 
     return {
@@ -51,15 +56,12 @@ export function storyEntries({ stories, words, wasm, link, translate }, lessons)
       title: translate(title),
       context: [...new Set(facts)].filter(Boolean).join(' · '),
       text: isSpoiler ? '' : description,
-      unshown: [isSpoiler && description, translatedStory !== story && story, card?.line, protocolTitle]
+      unshown: [isSpoiler && description, isStoryTranslated && story, card?.line, protocolTitle]
         .filter(Boolean)
         .join('\n'),
       topic: [...keywords.split(',', MAIN_KEYWORDS), card?.title].filter(Boolean).join(', '),
       keywords: [keywords, isTranslated && title].filter(Boolean).join(', '),
-      english: [
-        ...(isTranslated ? [] : /** @type {const} */ (['title'])),
-        ...(translatedStory === story ? /** @type {const} */ (['text']) : []),
-      ],
+      english,
     };
   });
 }

@@ -43,11 +43,10 @@ function storyOffer({ tag, words, translate }, { name, title }) {
 /**
  * @param {Edition} edition
  * @param {Lesson} lesson
- * @param {string} lang of the lesson
  * @returns {Promise<Offer>}
  */
-async function lessonOffer({ from, words, place }, lesson, lang) {
-  const { number, title, name } = lesson;
+async function lessonOffer({ from, words, place }, lesson) {
+  const { number, title, name, tag: lang } = lesson;
   const { minutes } = await measureLesson(from, lesson);
   return { label: words.offers.lesson({ number, minutes }), title, lang, href: `${place('learn')}${name}.html` };
 }
@@ -76,7 +75,7 @@ export async function writeOffers(edition, to) {
   const words = edition.words.offers;
   // The exam asks about its stories, and does not explain them.
   const lessons = (await readLessons(tag)).filter(({ rules }) => !rules);
-  const lessonOffers = await Promise.all(lessons.map((lesson) => lessonOffer(edition, lesson, lesson.tag)));
+  const lessonOffers = await Promise.all(lessons.map((lesson) => lessonOffer(edition, lesson)));
   /** @type {Offer[]} */
   const afterLast = [
     { label: names.break, title: words.breakIt, lang: tag, href: '?view=break' },

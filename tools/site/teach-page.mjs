@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { epochClass } from '../../www/core/model/epoch-colors.js';
 import { LECTURES } from '../../www/core/model/lectures.js';
+import { bookTexts } from '../../www/teaching/course/texts/book.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
-import { editions } from '../lessons/book.mjs';
 import { KINDS, LEVELS } from '../lessons/exercises.mjs';
 import { translateExercise } from '../lessons/translate-exercise.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
@@ -82,11 +82,7 @@ function exerciseFigure({ wasm, tag }) {
  * @param {Edition} edition
  */
 async function coursework({ from, tag, root, place, words: { teach } }) {
-  // A language can have the site without the course.
-  const course = editions.find((edition) => edition.tag === tag) ?? editions[0];
-  const titles = (await readLessons(course.tag)).map(
-    (lesson) => `<li lang="${lesson.tag}">${escapeXml(lesson.title)}</li>`,
-  );
+  const titles = (await readLessons(tag)).map((lesson) => `<li lang="${lesson.tag}">${escapeXml(lesson.title)}</li>`);
   const lessons = entrance(
     {
       title: teach.lessons,
@@ -102,7 +98,7 @@ async function coursework({ from, tag, root, place, words: { teach } }) {
   const quizzes = entrance(
     {
       title: teach.quizzes,
-      figure: listOf(Object.values(course.texts.kinds).slice(0, LISTED)),
+      figure: listOf(Object.values(bookTexts(tag).kinds).slice(0, LISTED)),
       text: teach.quizzesText,
       links: [[teach.quizzesStart, `${root}docs/exercises.html#graded-quizzes-in-moodle-and-canvas`]],
     },
