@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, expectAccessible, test } from './fixtures.js';
 import { listenTo, openDocument, openPage } from './page.js';
-import { isTranslated } from './translated.js';
+import { isTranslated, skipUnlessTranslated } from './translated.js';
 
 const figure = (page) => page.locator('raft-playground').first();
 const sentence = (page) => figure(page).locator('.sentence');
@@ -358,4 +358,24 @@ test('"Embed" gives a story of the user with all its scenes', async ({ page }) =
   await expect(figure(page).locator('.bar-time')).toContainText('2 of 3');
   await figure(page).getByRole('button', { name: 'Back', exact: true }).click();
   await expect(sentence(page)).toContainText('One.');
+});
+
+test('a German figure tells its reader of an error in German, and scripts in English', async ({ page, pageErrors }) => {
+  skipUnlessTranslated('de', 'stage', 'files');
+  pageErrors.allow(/Failed to load resource/);
+  await page.route('**/large.toml', (route) => route.fulfill({ body: '#'.repeat(11 * 2 ** 20) }));
+  await page.route('**/lab-element-*.js', (route) => route.abort());
+  await openDocument(page, '');
+  const refusals = await listenTo(page, 'refused');
+
+  for (const [attribute, english, german] of [
+    ['src="large.toml"', /^This text is too large/, 'Dieser Text ist zu groß'],
+    ['view="lab"', /^This figure could not be loaded/, 'Diese Abbildung konnte nicht geladen werden'],
+  ]) {
+    const html = `<raft-playground lang="de" ${attribute}></raft-playground>`;
+    await page.locator('main').evaluate((main, content) => (main.innerHTML = content), html);
+    await expect(figure(page).getByRole('alert')).toContainText(german);
+    expect((await refusals()).at(-1)).toMatch(english);
+    expect(await figure(page).evaluate((element) => element.load().catch(({ message }) => message))).toMatch(english);
+  }
 });

@@ -1,7 +1,7 @@
 // Files on the user's computer: their names, and reading one that was chosen or dropped.
 
 import { fileTexts } from '../model/texts/files.js';
-import { sizeError } from '../session/open-scenario.js';
+import { sizeError, textSizeError } from '../session/open-scenario.js';
 import { readPastedText } from '../session/share-link.js';
 import { decodeText } from '../model/decode-text.js';
 import { failureTexts } from './texts/failures.js';
@@ -99,6 +99,6 @@ export async function readDropped(wasm, { files, text }, tag = 'en') {
   if (files.length > 1) return { error: texts.several({ count: files.length }) };
   if (files.length === 1) return readScenarioFile(wasm, files[0], tag);
   if (text.trim() === '') return { error: texts.nothing };
-  const error = sizeError(wasm, texts.droppedText, text, tag);
+  const error = textSizeError(wasm, text, tag);
   return error ? { error } : readPastedText(text, tag);
 }

@@ -10,9 +10,9 @@ import { findLastKey, suggestWrite } from '../model/selectors.js';
 import { ENGLISH } from '../texts/languages.js';
 import { COMMANDS } from './commands.js';
 import { InputQueue } from './input-queue.js';
+import { textSizeError, wordNotices } from './open-scenario.js';
 import { DONE, fromErrorText, isAccepted, messageOf } from './result.js';
-import { setSessionTag } from './session-language.js';
-import { Session } from './session.js';
+import { BUSY, Session } from './session.js';
 import { NO_BUGS } from './session-queries.js';
 import { sessionTexts } from './texts.js';
 import { whenReady } from './time-slice.js';
@@ -85,6 +85,8 @@ export class App {
   id = `app${(appCount += 1)}`;
   session;
   player;
+  /** The language of all that this app shows. Whoever creates the app sets it. */
+  language = ENGLISH;
   inputs = new InputQueue(() => this.session.isTravelling);
   /** What the visible view does with a command, in place of the usual. @type {CommandTable | undefined} */
   viewCommands;
@@ -114,7 +116,6 @@ export class App {
   #listeners = new Set();
   #controller = new AbortController();
   #isUpdateDue = false;
-  #language = ENGLISH;
 
   /**
    * @param {Session} session
@@ -125,16 +126,6 @@ export class App {
     this.player = player;
     session.subscribe(() => this.update());
     player.onError ??= (error) => this.setFeedback(this.defaultPlace, error);
-  }
-
-  /** The language of all that this app shows. Whoever creates the app sets it. */
-  get language() {
-    return this.#language;
-  }
-
-  set language(language) {
-    this.#language = language;
-    setSessionTag(this.session, language.tag);
   }
 
   // ------------------------------------------------------------------------------------------------ updates
@@ -197,11 +188,22 @@ export class App {
    */
   setFeedback(place, error) {
     this.#feedback.delete('caption');
-    // The session knows the kind of its last refusal only, so this cannot wait until the error is drawn.
-    const refusal = error ? this.session.refusalOf(error) : undefined;
-    if (error) this.#feedback.set(place, refusal ? this.language.translate(error, refusal) : error);
+    if (error) this.#feedback.set(place, this.localError(error));
     else this.#feedback.delete(place);
     this.update();
+  }
+
+  /**
+   * What the session has just returned, in the reader's language. Any other error stays as it is. The session knows the
+   * kind of its last refusal only, so don't put this off.
+   *
+   * @param {string} error
+   */
+  localError(error) {
+    const { tag, translate } = this.language;
+    if (error === BUSY) return sessionTexts(tag).busy;
+    const refusal = this.session.refusalOf(error);
+    return refusal ? translate(error, refusal) : error;
   }
 
   /**
@@ -502,14 +504,20 @@ export class App {
    * @returns {Promise<Result>}
    */
   async openWithResult(place, text, { isPaused = false, warning } = {}) {
-    if (this.session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return DONE;
-    const hadFailed = this.session.failure !== undefined;
-    const result = await Session.withResults(this.session).open(text);
-    if (result.status === 'refused') this.setFeedback(place, result.message);
+    const { session, language } = this;
+    if (session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return DONE;
+
+    const hadFailed = session.failure !== undefined;
+    const result = await Session.withResults(session).open(text);
+    if (result.status === 'refused') {
+      // A text that is too large is not parsed, and only the parser's errors have no translation.
+      this.setFeedback(place, textSizeError(session.wasm, text, language.tag) ?? result.message);
+    }
     if (!isAccepted(result)) return result;
+
     this.#showRun({ hadFailed, isPaused });
-    const notices = [warning, this.language.translate(this.session.notice ?? '')].flatMap((notice) => notice || []);
-    this.setFeedback(this.defaultPlace, joinSentences(notices, this.language.tag));
+    const notices = result.notices ? wordNotices(result.notices, language) : [];
+    this.setFeedback(this.defaultPlace, joinSentences(warning ? [warning, ...notices] : notices, language.tag));
     return result;
   }
 

@@ -132,7 +132,7 @@ export class Autosave {
     const opened = await app.openWithResult('open', shown.text, { isPaused: true });
     if (opened.status === 'cancelled') return opened;
     if (opened.status === 'refused') {
-      return refused(texts.sessionRefused({ reason: firstLine(opened.message) }));
+      return refused(texts.sessionRefused({ reason: firstLine(app.feedback('open')) }));
     }
     const others = branches.filter((branch) => branch !== shown);
     // With its next update the stage may simulate a scene, and the session refuses changes meanwhile.
@@ -141,7 +141,7 @@ export class Autosave {
     session.renameBranch(session.view.timeline.branch, shown.name);
     const result = await Session.withResults(session).importBranches(others);
     if (result.status !== 'refused') return result;
-    return refused(texts.branchRefused({ reason: firstLine(result.message) }));
+    return refused(texts.branchRefused({ reason: firstLine(app.localError(result.message)) }));
   }
 
   save() {

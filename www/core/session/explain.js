@@ -1,7 +1,6 @@
 // Answers "Why?" questions about the current moment of a session.
 
 import { errorMessage } from '../model/errors.js';
-import { sessionTag } from './session-language.js';
 import { sessionTexts } from './texts.js';
 
 /** @typedef {import('../model/types.js').Answer} Answer */
@@ -15,22 +14,24 @@ import { sessionTexts } from './texts.js';
  * Why the last query of a session has returned nothing.
  *
  * @param {import('./session.js').Session} session
+ * @param {string} tag of a language
  */
-export const queryError = (session) =>
-  new Error(session.isTravelling ? sessionTexts(sessionTag(session)).busy : errorMessage(session.lastError));
+export const queryError = (session, tag) =>
+  new Error(session.isTravelling ? sessionTexts(tag).busy : errorMessage(session.lastError));
 
 /**
  * The answer as the page shows it, without the claims that are only for programs.
  *
  * @param {import('./session.js').Session} session
  * @param {string} question for example `leader`, `node n1` or `entry n1 3`
+ * @param {string} [tag] the language of an error
  * @returns {Answer & { origin: Origin }}
  * @throws {Error} if there is no answer
  */
-export function explain(session, question) {
+export function explain(session, question, tag = 'en') {
   /** @type {Answer | undefined} */
   const answer = session.query((core) => core.why(question));
-  if (!answer) throw queryError(session);
+  if (!answer) throw queryError(session, tag);
   const { timeline, steps, now } = session.view;
   return {
     ...answer,

@@ -1,7 +1,6 @@
 // Opens scenario texts: as a new run, or as branches of the current run.
 
 import { errorMessage, isRefusal } from '../model/errors.js';
-import { joinSentences } from '../model/punctuation.js';
 import { fileTexts } from '../model/texts/files.js';
 import { CANCELLED, DONE, refused } from './result.js';
 
@@ -21,7 +20,14 @@ const NOTICES = /** @type {const} */ ([undefined, 'differs', 'older']);
  * @typedef {(core: Core) => Promise<boolean | undefined>} Travel
  */
 /**
- * @typedef {{ status: 'opened', core: Core, notice?: string } | { status: 'panicked', panic: unknown } | Refused
+ * What to tell the user about a run that has opened.
+ *
+ * @typedef {object} Notices
+ * @property {(typeof NOTICES)[number]} mismatch why it may not be the run that was saved
+ * @property {string[]} sentences of the simulation
+ */
+/**
+ * @typedef {{ status: 'opened', core: Core, notices: Notices } | { status: 'panicked', panic: unknown } | Refused
  *   | Cancelled} OpenResult
  */
 
@@ -41,6 +47,24 @@ export function sizeError(wasm, name, content, tag = 'en') {
 }
 
 /**
+ * The same for a text that has no name.
+ *
+ * @param {Wasm} wasm
+ * @param {string} text
+ * @param {string} tag of a language
+ */
+export const textSizeError = (wasm, text, tag) => sizeError(wasm, fileTexts(tag).file.text, text, tag);
+
+/**
+ * @param {Notices} notices
+ * @param {import('../texts/languages.js').Language} language
+ */
+export function wordNotices({ mismatch, sentences }, { tag, translate }) {
+  const translated = sentences.map((sentence) => translate(sentence));
+  return mismatch ? [fileTexts(tag).file[mismatch], ...translated] : translated;
+}
+
+/**
  * The part of a run's notice that is no warning.
  *
  * @param {Core} core
@@ -53,12 +77,10 @@ export const noticeOfInferredTerms = (core) => core.inferred_terms()?.sentence;
  * @param {Wasm} wasm
  * @param {string} text
  * @param {Travel} travel
- * @param {string} [tag] of a language
  * @returns {Promise<OpenResult>}
  */
-export async function openScenario(wasm, text, travel, tag = 'en') {
-  const texts = fileTexts(tag).file;
-  const error = sizeError(wasm, texts.text, text, tag);
+export async function openScenario(wasm, text, travel) {
+  const error = textSizeError(wasm, text, 'en');
   if (error) return refused(error);
   /** @type {string[]} */
   const warnings = [];
@@ -70,11 +92,9 @@ export async function openScenario(wasm, text, travel, tag = 'en') {
       return CANCELLED;
     }
     const mismatch = NOTICES[core.replay_check()];
-    const sentences = [mismatch && texts[mismatch], ...warnings, noticeOfInferredTerms(core)].flatMap(
-      (each) => each || [],
-    );
-    const notice = joinSentences(sentences, tag) || undefined;
-    return { status: 'opened', core, notice };
+    const inferredTerms = noticeOfInferredTerms(core);
+    const sentences = inferredTerms ? [...warnings, inferredTerms] : warnings;
+    return { status: 'opened', core, notices: { mismatch, sentences } };
   } catch (reason) {
     if (!isRefusal(reason)) return { status: 'panicked', panic: reason };
     // src/wasm/files.rs adds a wording for visitors to the errors in a text.

@@ -6,7 +6,6 @@
 // The page can compare protocols: then other sessions play along at the same time, and get the same steps by role.
 
 import { Clock, isDue } from './clock.js';
-import { sessionTag } from './session-language.js';
 import { sessionTexts } from './texts.js';
 import { whenReady } from './time-slice.js';
 
@@ -183,8 +182,19 @@ export class SessionPlayer {
     this.#pauseLeft = 0;
   }
 
-  get #texts() {
-    return sessionTexts(sessionTag(this.#session)).travel;
+  /**
+   * The methods that have an error of their own, with that error in the reader's language. This is a static method
+   * because every member of a player is released API, whose errors are English.
+   *
+   * @param {SessionPlayer} player
+   * @param {string} tag of a language
+   */
+  static inLanguage(player, tag) {
+    return {
+      nextEvent: () => player.#nextEvent(tag),
+      previousEvent: () => player.#previousEvent(tag),
+      skipDetails: () => player.#skipDetails(tag),
+    };
   }
 
   /**
@@ -193,10 +203,15 @@ export class SessionPlayer {
    * @returns {ErrorText | Promise<ErrorText>}
    */
   nextEvent() {
+    return this.#nextEvent('en');
+  }
+
+  /** @param {string} tag */
+  #nextEvent(tag) {
     this.pause();
     const due = (/** @type {Session} */ { view }) => view.due ?? Infinity;
     const first = this.#allSessions.reduce((one, other) => (due(other) < due(one) ? other : one));
-    return this.#advanceAll(first.travel('event', 0, this.#texts.noEvent), first);
+    return this.#advanceAll(first.travel('event', 0, sessionTexts(tag).travel.noEvent), first);
   }
 
   /**
@@ -205,11 +220,16 @@ export class SessionPlayer {
    * @returns {ErrorText | Promise<ErrorText>}
    */
   previousEvent() {
+    return this.#previousEvent('en');
+  }
+
+  /** @param {string} tag */
+  #previousEvent(tag) {
     this.pause();
     const last = this.#allSessions.reduce((one, other) =>
       other.view.timeline.since > one.view.timeline.since ? other : one,
     );
-    if (last.view.steps === 0) return this.#texts.atStart;
+    if (last.view.steps === 0) return sessionTexts(tag).travel.atStart;
     return whenReady(last.seekStep(last.view.steps - 1), (error) => {
       this.clock.now = last.view.now;
       for (const session of this.#allSessions) if (session !== last) session.seekTime(this.clock.now);
@@ -223,7 +243,12 @@ export class SessionPlayer {
    * @returns {ErrorText | Promise<ErrorText>}
    */
   skipDetails() {
-    const error = this.#session.travel('story', 0, this.#texts.idle);
+    return this.#skipDetails('en');
+  }
+
+  /** @param {string} tag */
+  #skipDetails(tag) {
+    const error = this.#session.travel('story', 0, sessionTexts(tag).travel.idle);
     return this.#advanceAll(error, this.#session);
   }
 

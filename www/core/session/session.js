@@ -4,18 +4,18 @@
 // After each change the session reads a new view and tells its listeners. The simulation refuses wrong steps with an
 // error message. If it panics, its memory is no longer reliable, so the session never calls it again.
 //
-// The public members are released API, so they return an `ErrorText`. Private methods return a `Result`; see result.js.
+// The public members are released API, so they return an `ErrorText`, in English whatever the page's language is.
+// Private methods return a `Result`; see result.js.
 
 import { withEpochColors } from '../model/epoch-colors.js';
 import { isRefusal } from '../model/errors.js';
 import { trimEvents } from '../model/event-list.js';
 import { markJoiningNodes } from '../model/membership.js';
-import { loadFormerSentences } from '../texts/languages.js';
+import { ENGLISH, loadFormerSentences } from '../texts/languages.js';
 import { recordViews, runToGoal } from './long-run.js';
-import { importBranches, openScenario } from './open-scenario.js';
+import { importBranches, openScenario, wordNotices } from './open-scenario.js';
 import { CANCELLED, DONE, NO_SUCH_MOMENT, STOPPED, messageOf, refused, toErrorText } from './result.js';
 import { RunCopy } from './run-copy.js';
-import { sessionTag } from './session-language.js';
 import { NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
 import { StepLog } from './step-log.js';
 import { sessionTexts } from './texts.js';
@@ -47,6 +47,9 @@ import { runSlice, whenReady } from './time-slice.js';
 
 /** Most travels end in the first slice of this length, in milliseconds. Longer ones show their progress. */
 const FIRST_SLICE = 25;
+
+/** The error of every call during a long travel. */
+export const BUSY = sessionTexts('en').busy;
 
 /**
  * The simulation counts whole microseconds from 0, while the clock and the timeline compute with fractions.
@@ -203,15 +206,15 @@ export class Session extends SessionQueries {
 
   /**
    * @param {string} text
-   * @returns {Promise<Result>}
+   * @returns {Promise<Result & { notices?: import('./open-scenario.js').Notices }>}
    */
   async #open(text) {
     if (!(await this.#isLastRequest(loadFormerSentences(text)))) return CANCELLED;
-    const opened = await openScenario(this.wasm, text, (core) => this.#runToGoal(core), sessionTag(this));
+    const opened = await openScenario(this.wasm, text, (core) => this.#runToGoal(core));
     switch (opened.status) {
       case 'opened':
-        this.#replaceCore(opened.core, undefined, opened.notice);
-        return DONE;
+        this.#replaceCore(opened.core, undefined, wordNotices(opened.notices, ENGLISH).join(' ') || undefined);
+        return { ...DONE, notices: opened.notices };
       case 'panicked':
         this.#failToOpen(this.settings, opened.panic);
         return STOPPED;
@@ -596,7 +599,7 @@ export class Session extends SessionQueries {
    */
   #call(call) {
     if (this.failure || !this.#core) return STOPPED;
-    if (this.isTravelling) return refused(sessionTexts(sessionTag(this)).busy);
+    if (this.isTravelling) return refused(BUSY);
     try {
       return { status: 'done', value: call(this.#core) };
     } catch (error) {

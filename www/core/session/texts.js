@@ -1,4 +1,4 @@
-// Why a command, a key or an option in a URL has had no effect. The simulation's own refusals are events.
+// Why a command, a key or an option in a URL has had no effect. The simulation's refusals are in `events`.
 
 import { defineMessages } from '#messages';
 

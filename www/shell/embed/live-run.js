@@ -4,7 +4,7 @@
 import { App } from '../../core/session/app.js';
 import { actionWithKey } from '../../core/session/menus.js';
 import { SessionPlayer } from '../../core/session/session-player.js';
-import { isAccepted } from '../../core/session/result.js';
+import { isAccepted, messageOf } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { sendTold } from '../../core/session/compat.js';
@@ -85,7 +85,7 @@ export class LiveRun {
    * @param {RunSource} source
    * @param {import('../../core/texts/languages.js').Language} language
    * @param {readonly string[]} [panelNames]
-   * @throws {Error} if the run cannot be opened
+   * @throws {Error} if the run cannot be opened. Its message is English, and its `translation` is for the reader.
    */
   static async open(context, source, language, panelNames = []) {
     const { moment, session: started } = source;
@@ -103,20 +103,23 @@ export class LiveRun {
       app.destroy();
       session.close();
     };
-    /** @param {import('../../core/session/app.js').FeedbackPlace} place where the app has put the error */
-    const closeAndThrow = (place) => {
-      const error = app.feedback(place);
+    /**
+     * @param {import('../../core/session/result.js').Result} result
+     * @param {import('../../core/session/app.js').FeedbackPlace} place where the app has put its translation
+     */
+    const closeAndThrow = (result, place) => {
+      const translation = app.feedback(place);
       close();
-      throw new Error(error);
+      throw Object.assign(new Error(messageOf(result)), { translation });
     };
     if (text !== undefined) {
-      const isOpen = await app.open('open', text, { isPaused: true });
-      if (!isOpen) closeAndThrow('open');
+      const result = await app.openWithResult('open', text, { isPaused: true });
+      if (!isAccepted(result)) closeAndThrow(result, 'open');
       run.#text = text;
     }
     if (moment) {
       const result = await app.player.travel(() => simulateUntil(session, moment));
-      if (!app.finish('caption', result)) closeAndThrow('caption');
+      if (!app.finish('caption', result)) closeAndThrow(result, 'caption');
     }
     if (signal.aborted) close();
     else signal.addEventListener('abort', close);

@@ -257,8 +257,8 @@ export class ElementView {
       addIsolatedStyles(this.#root, styles);
       if (isWanted !== Boolean(content.page.dataset.panel)) toggleRules(content.page, player);
     } catch (error) {
-      const message = await this.#recoverFrom(error, this.#keep());
-      if (!content.signal.aborted) this.#refuse(message);
+      const { message, translation } = await this.#recoverFrom(error, this.#keep());
+      if (!content.signal.aborted) this.#refuse(message, translation);
     }
   }
 
@@ -337,11 +337,11 @@ export class ElementView {
     } catch (error) {
       if (opening !== this.#opening) return;
       this.#cancel();
-      const message = await this.#recoverFrom(error, opening);
+      const { message, translation } = await this.#recoverFrom(error, opening);
       if (opening !== this.#opening) return;
-      if (this.#content) return this.#refuse(message);
+      if (this.#content) return this.#refuse(message, translation);
       this.error = message;
-      showPlaceholder(this.#root, message);
+      showPlaceholder(this.#root, translation);
       this.#send('refused', message);
     }
   }
@@ -351,14 +351,16 @@ export class ElementView {
    *
    * @param {unknown} error
    * @param {Opening} opening what the newer view should show
-   * @returns {Promise<string>} the message to show otherwise
+   * @returns {Promise<{ message: string, translation: string }>} the error otherwise, for scripts and for the reader
    */
   async #recoverFrom(error, { text, scene, isLive }) {
     const message = errorMessage(error);
     // A missing module is a `TypeError`, and a mismatched wasm a `LinkError`.
-    if (isRefusal(error)) return message;
+    if (isRefusal(error))
+      return { message, translation: /** @type {{ translation?: string }} */ (error).translation ?? message };
     await this.#restartIfOutdated({ text, scene, isLive, source: this.#shown.source });
-    return stageTexts(languageTag(this.#element)).notLoaded({ reason: message });
+    const wordIn = (/** @type {string} */ tag) => stageTexts(tag).notLoaded({ reason: message });
+    return { message: wordIn('en'), translation: wordIn(languageTag(this.#element)) };
   }
 
   /** Ends what still loads. */
@@ -482,11 +484,12 @@ export class ElementView {
   /**
    * Shows why something was refused, and tells the page around the element.
    *
-   * @param {string} error
+   * @param {string} error in English, because scripts may compare it
+   * @param {string} [translation] for the reader
    */
-  #refuse(error) {
-    if (this.#content?.story) this.#content.story.setError(error);
-    else this.#firstError = error;
+  #refuse(error, translation = error) {
+    if (this.#content?.story) this.#content.story.setError(translation);
+    else this.#firstError = translation;
     this.#send('refused', error);
   }
 

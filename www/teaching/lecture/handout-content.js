@@ -3,7 +3,6 @@
 import { errorMessage } from '../../core/model/errors.js';
 import { shownPosition } from '../../core/model/scene-ids.js';
 import { startSlicing } from '../../core/session/long-run.js';
-import { setSessionTag } from '../../core/session/session-language.js';
 import { Session } from '../../core/session/session.js';
 import { basicMarks } from '../../views/stage/legend.js';
 import { hiddenFor } from '../../views/stage/verdicts.js';
@@ -47,7 +46,6 @@ const MAX_UNTOLD_SCENES = 40;
  */
 export async function* playStories(parts, wasm, language, awaitTurn = () => {}) {
   const session = new Session(wasm, {});
-  setSessionTag(session, language.tag);
   const context = { session, scenes: new Scenes(session), language, awaitTurn };
   try {
     for (const part of parts) {

@@ -139,7 +139,7 @@ export class Questions {
    */
   #explain(question) {
     const { session } = this.#app;
-    const answer = explain(session, question);
+    const answer = explain(session, question, this.#language.tag);
     return { ...answer, claims: answer.claims.map((claim) => ({ ...claim, ...bareClaim(claim, session.view) })) };
   }
 }

@@ -5,7 +5,6 @@
 
 import { STORABLE } from '../../core/model/storable.js';
 import { WITHOUT_MOMENT, editScenario } from '../../core/session/edit-scenario.js';
-import { setSessionTag } from '../../core/session/session-language.js';
 import { Session } from '../../core/session/session.js';
 import { cleanText } from '../recorder/story-file.js';
 import { viewAt } from '../../views/story/seek.js';
@@ -42,7 +41,6 @@ export async function tellRun(wasm, current, tag = 'en') {
   const isChanged = current.view.timeline.undo !== undefined;
   const written = new Set(current.scenario.lines);
   const session = new Session(wasm, {});
-  setSessionTag(session, tag);
   try {
     const error = await session.open(saved);
     if (error !== undefined) throw new Error(error);

@@ -5,7 +5,6 @@
 
 import { html, nothing, render } from 'lit-html';
 import { headingOf } from '../../core/session/menus.js';
-import { setSessionTag } from '../../core/session/session-language.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { errorMessage } from '../../core/model/errors.js';
@@ -376,7 +375,6 @@ export async function openRecorder(host, app, stage) {
   document.body.classList.add('is-recording');
   stage.setVisible(false);
   const session = new Session(wasm, {});
-  setSessionTag(session, stage.language.tag);
   const controller = new AbortController();
   root.addEventListener('close', () => {
     controller.abort();

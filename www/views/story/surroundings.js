@@ -133,9 +133,8 @@ export class Surroundings {
   get #message() {
     const { language } = this.#parts.player;
     const app = this.#parts.source.live?.app;
-    const error = this.error || (app?.feedback('caption') ?? '');
-    const translatedError = language.translate(error, app?.session.refusalOf(error));
-    return translatedError || meaningOf(this.#explainedWord, language) || this.info;
+    const ownError = app ? app.localError(this.error) : this.error;
+    return ownError || app?.feedback('caption') || meaningOf(this.#explainedWord, language) || this.info;
   }
 
   /**

@@ -247,7 +247,7 @@ export class Future {
     const { session } = this.#app;
     /** @type {string | undefined} */
     const text = session.query((core) => core.experiment_text(script));
-    if (text === undefined) throw queryError(session);
+    if (text === undefined) throw queryError(session, this.#app.language.tag);
     const copy = session.wasm.Playground.open_text(text, () => {});
     await runToGoal(copy);
     this.#moments = await findMoments(copy, this.start);

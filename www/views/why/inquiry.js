@@ -292,7 +292,7 @@ export class Inquiry {
     this.#isSuperseded = false;
     this.isWaiting = false;
     try {
-      const answer = known ?? explain(session, question);
+      const answer = known ?? explain(session, question, this.#language.tag);
       // A question that the reader has picked keeps its label, unless that names the entry which replaced the subject.
       const isRelabeled = isFitting || answer.subject.kind === 'overwritten';
       const asked = offered.find((each) => each.question === question);

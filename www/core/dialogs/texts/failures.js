@@ -5,8 +5,6 @@ import { defineMessages } from '#messages';
 export const failureTexts = defineMessages('failures', {
   file: {
     name: '“{name}”',
-    /** In place of the name of a file, in the message that it is too large. */
-    droppedText: 'This text',
     unreadable: 'Cannot read {name}. It may be a directory, or it may have been deleted.',
     noText: '{name} is not a text file.',
     several: 'Drop one file, not {count}.',

@@ -44,6 +44,5 @@ function askLeader(app, change) {
 
   const error = change(leader);
   if (!error || offerForBlockedChange(app)) return undefined;
-  const refusal = app.session.refusalOf(error);
-  return texts.refused({ reason: refusal ? app.language.translate(error, refusal) : error });
+  return texts.refused({ reason: app.localError(error) });
 }
