@@ -5,12 +5,14 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { readPictureStyles } from '../../tools/shared/picture.mjs';
+import { loadLanguage } from '../core/texts/languages.js';
 import { unpackRecording } from '../views/story/recording.js';
 import { animate } from '../views/stage/animation.js';
 import { findPieces } from '../views/stage/keyframes.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { drawPicture } from '../views/stage/picture.js';
 import { pictureFile } from '../views/stage/picture-file.js';
+import { needs } from './translated.js';
 
 const read = (/** @type {string} */ path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 const recording = unpackRecording(JSON.parse(read('../pkg/recordings/partition.json')));
@@ -23,6 +25,15 @@ test('each scene is a small file that needs nothing else', () => {
     assert.ok(gzipSync(file).length < 25_000, `scene ${i + 1}`);
     assert.doesNotMatch(file, /<script|href="[^#]|url\((?!#)|NaN|undefined/);
   });
+});
+
+test('a file is in the reader’s language', needs('de', 'stories', 'protocol-words'), async () => {
+  const language = await loadLanguage('de');
+  const { sentence } = recording.scenes[2];
+  const file = pictureFile(recording, 3, { css, isAnimated: true, language });
+  assert.ok(file.includes(language.translate(sentence)) && !file.includes(sentence));
+  assert.match(file, />Leader</);
+  assert.doesNotMatch(file, />leader</);
 });
 
 test('equal scenes give equal files', () => {

@@ -9,11 +9,12 @@ import { WITHOUT_MOMENT, editScenario } from '../session/edit-scenario.js';
 import { exportSvg, toPng } from '../../views/stage/export.js';
 import { pictureFile } from '../../views/stage/picture-file.js';
 import css from '../styles/picture-file.css?text';
-import { stageTexts } from '../texts/stage.js';
 import { copyText } from '../widgets/clipboard.js';
 import { openDialog } from '../widgets/dialog.js';
 import { saveFile } from '../widgets/save-file.js';
 import { embedTexts } from './texts/embed.js';
+
+/** @import { Language } from '../texts/languages.js' */
 
 /**
  * The scene on screen.
@@ -86,15 +87,14 @@ const markdown = (sentence, file) => `![${oneLine(sentence).replace(/[[\]\\<`]/g
 /**
  * @param {HTMLElement | undefined} stage
  * @param {Moment} moment
- * @param {ReturnType<typeof embedTexts>['ways']} words
+ * @param {Language} language
  * @returns {Way[]}
  */
-function listWays(stage, moment, words) {
+function listWays(stage, moment, language) {
+  const words = embedTexts(language.tag).ways;
   const { story = 'raft', scene, recording, hidden } = moment;
-  const picture = (/** @type {string} */ file) => ({
-    file,
-    text: markdown(recording.scenes.at(-1)?.sentence ?? '', file),
-  });
+  const { sentence = '', event } = recording.scenes.at(-1) ?? {};
+  const picture = (/** @type {string} */ file) => ({ file, text: markdown(language.translate(sentence, event), file) });
   const root = /** @type {HTMLElement} */ (stage);
   /** @type {Way[]} */
   const ways = [{ ...words.element, text: elementSnippet(moment) }];
@@ -107,7 +107,7 @@ function listWays(stage, moment, words) {
     {
       ...words.animated,
       ...picture(`${story}-${scene}-animated.svg`),
-      draw: () => pictureFile(recording, recording.scenes.length, { css, isAnimated: true, hidden }),
+      draw: () => pictureFile(recording, recording.scenes.length, { css, isAnimated: true, hidden, language }),
     },
     {
       ...words.svg,
@@ -126,12 +126,12 @@ function listWays(stage, moment, words) {
  * @param {HTMLElement} host
  * @param {HTMLElement | undefined} stage the visible stage
  * @param {Moment} moment
- * @param {string} tag of a language
+ * @param {Language} language
  */
-export function openEmbed(host, stage, moment, tag) {
-  const texts = embedTexts(tag);
+export function openEmbed(host, stage, moment, language) {
+  const texts = embedTexts(language.tag);
   const body = openDialog(host, texts.title, 'embed');
-  const ways = listWays(stage, moment, texts.ways);
+  const ways = listWays(stage, moment, language);
   /** What the last button has done. @type {{ way?: Way, result?: string }} */
   let done = {};
   const run = (/** @type {Way} */ way, /** @type {() => Promise<string>} */ action) => async () => {
@@ -144,7 +144,7 @@ export function openEmbed(host, stage, moment, tag) {
   };
   const section = (/** @type {Way} */ way) => {
     const { name, use, text, file } = way;
-    const copy = () => copyText(text, body.querySelectorAll('textarea')[ways.indexOf(way)], stageTexts(tag).clipboard);
+    const copy = () => copyText(text, body.querySelectorAll('textarea')[ways.indexOf(way)], language.texts.clipboard);
     return html`<section>
       <h3>${name}</h3>
       <p>${use}</p>

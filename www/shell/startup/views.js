@@ -380,7 +380,7 @@ export class Views {
     const endsScene = this.#pausedEvent === undefined && this.#stage.isVisible;
     const scenario = ownScenario(session, endsScene ? this.#scenes : undefined);
     const moment = { story, scene: id, ...scenario, hasQuestions, recording, hidden: this.#stage.hidden };
-    openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment, this.#app.language.tag);
+    openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment, this.#app.language);
   }
 
   /** The scene on screen, if a link to a shipped story shows the same. */

@@ -5,6 +5,7 @@
 // for people who do not want them. Only browsers read its styles, so the still has its colors in attributes, too.
 
 import { oneLine } from '../../core/model/control-characters.js';
+import { ENGLISH } from '../../core/texts/languages.js';
 import { animate } from './animation.js';
 import { keptAnswers } from './kept-answers.js';
 import { findPieces } from './keyframes.js';
@@ -19,7 +20,8 @@ import { animationEvidence, hidesVerdicts } from './verdicts.js';
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./picture.js').Picture} Picture */
 /** @typedef {import('./verdicts.js').Hidden} Hidden */
-/** @typedef {{ sentence: string, frames: Frame[], look?: import('./animation.js').Look }} Scene */
+/** @typedef {import('../../core/texts/by-kind.js').Source} Source */
+/** @typedef {{ sentence: string, event?: Source, frames: Frame[], look?: import('./animation.js').Look }} Scene */
 /** @typedef {{ epoch: string, scenes: Scene[] }} Story `epoch` is the word for it, such as `term` */
 
 /**
@@ -37,6 +39,7 @@ import { animationEvidence, hidesVerdicts } from './verdicts.js';
  * @property {boolean} [isAnimated]
  * @property {string} [theme] `light` or `dark`; otherwise the file follows the settings of the reader
  * @property {Hidden} [hidden] for a picture that stands beside its question
+ * @property {import('../../core/texts/languages.js').Language} [language]
  */
 
 const WIDTH = 800;
@@ -56,13 +59,15 @@ const LAST_REST_MS = 3000;
  * @param {FileOptions} options
  * @returns {string}
  */
-export function pictureFile({ epoch, scenes }, number, { css, isAnimated = false, theme, hidden = 'nothing' }) {
+export function pictureFile({ epoch, scenes }, number, options) {
+  const { css, isAnimated = false, theme, hidden = 'nothing', language = ENGLISH } = options;
   const shown = number === undefined ? scenes : [scenes[number - 1]];
+  const captionOf = (/** @type {Scene} */ { sentence, event }) => language.translate(sentence, event);
   const clips = shown.map((scene) => {
     const earlier = scenes.slice(0, scenes.indexOf(scene));
-    const { sentence, frames } = scene;
+    const { frames } = scene;
     const look = { ...scene.look, keptAnswers: keptAnswers(frames, earlier) };
-    return clipOf({ sentence, frames, look }, epoch, hidden);
+    return clipOf({ sentence: captionOf(scene), frames, look }, { epochWord: epoch, tag: language.tag }, hidden);
   });
   const last = clips[clips.length - 1];
   const classes = theme ? `playground ${theme}` : 'playground';
@@ -74,7 +79,7 @@ export function pictureFile({ epoch, scenes }, number, { css, isAnimated = false
   const content = isAnimated
     ? `<g class="still">${still}</g><g class="moving" display="none">${drawMotion(clips)}</g>`
     : still;
-  const title = oneLine(shown.map(({ sentence }) => sentence).join(' '));
+  const title = oneLine(shown.map(captionOf).join(' '));
   const size = { width: WIDTH, height: HEIGHT, viewBox: `0 0 ${WIDTH} ${HEIGHT}` };
   return element(
     'svg',
@@ -88,18 +93,18 @@ ${element('g', { class: 'stage', ...paint() }, sky + content)}`,
  * Schedules and lays out a scene at the size of the file, so that it can be drawn with its caption at any time.
  *
  * @param {Scene} scene
- * @param {string} epochWord `term` in Raft
+ * @param {Pick<import('./picture.js').PictureOptions, 'epochWord' | 'tag'>} words
  * @param {Hidden} hidden
  * @returns {Clip}
  */
-function clipOf({ sentence, frames, look }, epochWord, hidden) {
+function clipOf({ sentence, frames, look }, words, hidden) {
   const animation = animationEvidence(animate(frames, look), hidden);
   const layout = layoutScene(frames, animation, { ...VIEWPORT, hasQuestion: hidesVerdicts(hidden) });
   return {
     duration: animation.duration,
     isSteady: look?.isSteady,
     draw(time, { isStill = false } = {}) {
-      const { marks } = drawPicture(animation, time, layout, { ...look, epochWord, isStill });
+      const { marks } = drawPicture(animation, time, layout, { ...look, ...words, isStill });
       return { marks: [...marks, captionMark(sentence)] };
     },
   };
