@@ -18,6 +18,11 @@ const PIECE_SIZE = 1024;
  * @typedef {({ text: string, error?: undefined } | { error: string, text?: undefined }) & { warning?: string }}
  *   TextOrError
  */
+/** @typedef {keyof ReturnType<typeof fileTexts>['link']} Problem */
+/** @typedef {{ text: string, problem?: undefined } | { problem: Problem, text?: undefined }} TextOrProblem */
+
+/** @type {(result: TextOrProblem, tag: string) => TextOrError} */
+const wordProblem = (result, tag) => (result.problem ? { error: fileTexts(tag).link[result.problem] } : result);
 
 /**
  * The fragment of a link, with its `#`.
@@ -44,39 +49,45 @@ export async function encodeLink(text, tag = 'en') {
  * @returns {Promise<TextOrError | undefined>} undefined for other fragments
  */
 export async function decodeLink(fragment, tag = 'en') {
-  const texts = fileTexts(tag).link;
+  const result = await readFragment(fragment);
+  return result && wordProblem(result, tag);
+}
+
+/**
+ * @param {string} fragment
+ * @returns {Promise<TextOrProblem | undefined>}
+ */
+async function readFragment(fragment) {
   const format = /^#v(\d+)/.exec(fragment)?.[1];
   if (format === undefined) return undefined;
-  if (Number(format) > FORMAT) return { error: texts.newer };
+  if (Number(format) > FORMAT) return { problem: 'newer' };
   // Compression makes no text much longer.
-  if (fragment.length > 2 * MAX_BYTES) return { error: texts.tooLarge };
+  if (fragment.length > 2 * MAX_BYTES) return { problem: 'tooLarge' };
   // Programs may add a full stop, a bracket or a quotation mark after the link.
   const [, letters] = /^#v1\.([\w-]+)/.exec(fragment) ?? [];
-  if (!letters) return { error: texts.damaged };
-  if (typeof DecompressionStream === 'undefined') return { error: texts.cannotRead };
-  let result = await unpack(letters, tag);
+  if (!letters) return { problem: 'damaged' };
+  if (typeof DecompressionStream === 'undefined') return { problem: 'cannotRead' };
+  let result = await unpack(letters);
   // "_" and "-" may be marks around the link, `_link_`, or part of its checksum, which has at most six letters.
   const start = /^.*[^_-]/.exec(letters)?.[0].length ?? 0;
-  for (let end = start; result.error === texts.damaged && end < letters.length && end <= start + 6; end += 1) {
-    result = await unpack(letters.slice(0, end), tag);
+  for (let end = start; result.problem === 'damaged' && end < letters.length && end <= start + 6; end += 1) {
+    result = await unpack(letters.slice(0, end));
   }
   return result;
 }
 
 /**
  * @param {string} letters
- * @param {string} tag
- * @returns {Promise<TextOrError>}
+ * @returns {Promise<TextOrProblem>}
  */
-async function unpack(letters, tag) {
-  const texts = fileTexts(tag).link;
+async function unpack(letters) {
   const packed = fromBase64Url(letters);
-  if (!packed) return { error: texts.damaged };
+  if (!packed) return { problem: 'damaged' };
   try {
     const bytes = await pipe(new DecompressionStream('deflate'), packed, MAX_BYTES);
     return { text: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes) };
   } catch (error) {
-    return { error: error instanceof RangeError ? texts.tooLarge : texts.damaged };
+    return { problem: error instanceof RangeError ? 'tooLarge' : 'damaged' };
   }
 }
 
@@ -94,11 +105,12 @@ export async function readPastedText(pasted, tag = 'en') {
   // A scenario may start with a comment such as `#v1. first try`. But it also has a line with "=".
   const isFragment = /^#v\d+\./.test(trimmed) && !(trimmed.includes('\n') && trimmed.includes('='));
   if (!isUrl && !isFragment) return { text: pasted };
-  const texts = fileTexts(tag).link;
+
   const [fragment = ''] = /#[^]*$/.exec(trimmed) ?? [];
   // Mail programs break links into lines. But a text may also follow after a space.
-  const whole = (await decodeLink(fragment.replace(/\s+/g, ''), tag)) ?? { error: texts.withoutRun };
-  return whole.error === texts.damaged ? ((await decodeLink(fragment.split(/\s/)[0], tag)) ?? whole) : whole;
+  const whole = await readFragment(fragment.replace(/\s+/g, ''));
+  const firstWord = whole?.problem === 'damaged' ? await readFragment(fragment.split(/\s/)[0]) : undefined;
+  return wordProblem(firstWord ?? whole ?? { problem: 'withoutRun' }, tag);
 }
 
 /**
