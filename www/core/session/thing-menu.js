@@ -1,6 +1,5 @@
 // The menu of a server, message, client or link.
 
-import { ENGLISH } from '../texts/languages.js';
 import { openMenu } from '../widgets/menu.js';
 import { headingOf, stageMenuOf } from './menus.js';
 
@@ -13,9 +12,9 @@ import { headingOf, stageMenuOf } from './menus.js';
  * @param {App} app
  * @param {HTMLElement} host
  * @param {import('./panels.js').ThingMenuRequest} request
- * @param {import('../texts/languages.js').Language} [language]
  */
-export async function openThingMenu(app, host, { thing, at, heading, hidesFacts }, { tag } = ENGLISH) {
+export async function openThingMenu(app, host, { thing, at, heading, hidesFacts }) {
+  const { tag } = app.language;
   host.lang = tag;
   const actions = stageMenuOf(app, thing);
   const { title, facts } = heading ? { title: heading, facts: '' } : headingOf(app.session, thing, tag);

@@ -17,6 +17,6 @@ export async function openLive(context, source, language) {
   const run = await LiveRun.open(context, source, language);
   const menus = Object.assign(document.createElement('div'), { className: 'menus' });
   context.root.append(menus);
-  run.app.addPanel('menu', (request) => openThingMenu(run.app, menus, request, language));
+  run.app.addPanel('menu', (request) => openThingMenu(run.app, menus, request));
   return { run, scenes: new FigureScenes(run) };
 }

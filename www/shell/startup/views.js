@@ -421,7 +421,7 @@ export class Views {
       import('../../core/session/thing-menu.js').then(withTexts),
       loadLateStyles(),
     ]);
-    await openThingMenu(this.#app, find('menus'), request, this.#stage.language);
+    await openThingMenu(this.#app, find('menus'), request);
   }
 
   /**

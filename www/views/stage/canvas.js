@@ -107,8 +107,9 @@ export class Canvas {
     /** The last frame whose changes have begun. */
     this.frame = changeAt(animation.frames, time).value;
     const { minFontSize, configurationHeight } = layout;
-    /** @type {import('./text.js').Pen} */
-    this.pen = { epochWord: options.epochWord, tag: options.tag, minFontSize, configurationHeight };
+    const { epochWord, tag = 'en' } = options;
+    /** @type {import('./text.js').Pen & { tag: string }} */
+    this.pen = { epochWord, tag, minFontSize, configurationHeight };
     const { at, value: now, before } = changeAt(animation.network, time);
     // Freezing the picture completes a transition that is under way.
     const isComplete = at <= (options.frozenAt ?? -Infinity);
@@ -124,7 +125,7 @@ export class Canvas {
       if (this.heads.has(id)) this.nodes.set(id, changeAt(track, time).value);
     }
     /** Begins the `content` of every mark, so that all are drawn again when the text size or the language changes. */
-    this.style = `${layout.minFontSize} ${options.epochWord} ${options.tag} `;
+    this.style = `${layout.minFontSize} ${epochWord} ${tag} `;
   }
 
   /** @param {Partial<Mark> & Pick<Mark, 'key' | 'layer' | 'content' | 'draw'>} mark */

@@ -98,7 +98,7 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
   const { layout, pen, options } = canvas;
   const { unit } = layout;
   const number = id.slice(1);
-  const names = options.clientName ? [options.clientName] : [localName(`client ${number}`, pen.tag ?? 'en'), number];
+  const names = options.clientName ? [options.clientName] : [localName(id, pen.tag), number];
   const halfLine = smallFontSize(pen) / 2;
   const box = {
     x,
@@ -132,7 +132,7 @@ function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
   }
   const words = textsOf(pen).client;
   if (read && value !== undefined) {
-    const server = localName(nodes.get(read.node)?.name ?? read.node, pen.tag ?? 'en');
+    const server = localName(nodes.get(read.node)?.name ?? read.node, pen.tag);
     return [words.readFrom({ pair: answer, server }), words.read({ pair: answer }), `← ${answer}`, `← ${value}`, '←'];
   }
   const translated = answerText({ answer, failure }, pen);

@@ -79,7 +79,7 @@ export function paintFooterText(canvas, { hasNote }) {
   if (!commitWords) return;
 
   const hasIndexes = layout.footer.commitIndex.height > 0 && nodes.some(({ commitIndex }) => commitIndex !== undefined);
-  if (hasIndexes) paintRowLabel(canvas, 'commitIndex', commitWord(commitWords.index, pen.tag ?? 'en'));
+  if (hasIndexes) paintRowLabel(canvas, 'commitIndex', commitWord(commitWords.index, pen.tag));
   const hasEntries = canvas.animation.entries.some(({ appearsAt }) => appearsAt <= canvas.time);
   const paintLegend = layout.footer.isWide ? paintLegendBeside : paintLegendBelow;
   if (hasEntries) paintLegend(canvas, legendEntries(canvas, commitWords));
@@ -139,8 +139,8 @@ function paintRowLabel(canvas, row, name) {
 function legendEntries({ animation, pen }, { committed, uncommitted }) {
   if (animation.hidesVerdicts) return [{ name: 'hidden', text: textsOf(pen).commitsHidden }];
   return [
-    { name: 'dashed', text: commitWord(uncommitted, pen.tag ?? 'en'), classes: 'sample' },
-    { name: 'solid', text: commitWord(committed, pen.tag ?? 'en'), classes: 'sample committed' },
+    { name: 'dashed', text: commitWord(uncommitted, pen.tag), classes: 'sample' },
+    { name: 'solid', text: commitWord(committed, pen.tag), classes: 'sample committed' },
   ];
 }
 
@@ -278,7 +278,7 @@ function paintNote(canvas, { committed }) {
   if (note.height === 0 || ![...canvas.nodes.values()].some(isBehind) || !nodesAtEnd.some(isBehind)) return;
 
   const { long, short } = textsOf(pen).whyBehind;
-  const texts = [long, short].map((message) => message({ committed: commitWord(committed, pen.tag ?? 'en') }));
+  const texts = [long, short].map((message) => message({ committed: commitWord(committed, pen.tag) }));
   const place = { size: layout.minFontSize, width: canvas.toUnits(layout.width) };
   canvas.add({
     key: 'why behind',

@@ -59,7 +59,7 @@ const ADDRESS_HEIGHT = 1.2;
 function drawWithAddress(canvas, { message }) {
   const { pen, nodes, layout } = canvas;
   const { unit, minFontSize: size } = layout;
-  const nameOf = (/** @type {string} */ id) => localName(nodes.get(id)?.name ?? id, pen.tag ?? 'en');
+  const nameOf = (/** @type {string} */ id) => localName(nodes.get(id)?.name ?? id, pen.tag);
   const address = `${nameOf(message.from)}→${nameOf(message.to)}`;
   const shapes = shapesOf(canvas, message, { isChip: false });
   const body = boxAround(shapes, { x: 0, y: 0 }, 1);
