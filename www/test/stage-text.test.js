@@ -6,7 +6,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MAX_DURATION, animate } from '../views/stage/animation.js';
+import { animate } from '../views/stage/animation.js';
+import { MAX_DURATION } from '../views/stage/scheduler.js';
 import { layoutScene } from '../views/stage/layout.js';
 import { LAYERS, drawPicture } from '../views/stage/picture.js';
 import { wrapText } from '../views/stage/text.js';

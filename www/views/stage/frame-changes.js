@@ -1,4 +1,4 @@
-// What one step has changed, found by comparing the frames before and after it. animation.js gives those changes times.
+// What one step has changed, found by comparing the frames before and after it. scheduler.js gives those changes times.
 
 import { ROLE_MARK } from './role-marks.js';
 import { sameData } from './same-data.js';

@@ -4,7 +4,7 @@
 //
 // A scene becomes a picture in four steps:
 // 1. frame.js makes a frame from the view after each step of the simulation.
-// 2. animation.js gives each frame a time, so that a message flies equally long whatever its latency is.
+// 2. scheduler.js gives each frame a time, so that a message flies equally long whatever its latency is.
 // 3. layout.js places the nodes and their logs.
 // 4. picture.js computes the shapes of one moment with the files paint-*.js, and core/widgets/svg.js changes the
 //    elements that differ. Before a question, verdicts.js first takes out what would answer it.

@@ -1,4 +1,4 @@
-// How long each motion on the stage takes, in milliseconds. animation.js reserves these times, and the files that paint
+// How long each motion on the stage takes, in milliseconds. scheduler.js reserves these times, and the files that paint
 // fill them with motion, so both need the same numbers.
 
 /** The caption changes this long before anything moves. */
