@@ -11,14 +11,18 @@ const FIRST = [
 ];
 
 /**
+ * @param {string} tag of a language
+ * @returns {Record<string, Record<string, Record<string, string>>>} by protocol, group and bug
+ */
+const labelsIn = (tag) => breakTexts(tag).rules;
+
+/**
  * The rules of the built-in protocols, each with the name of its bug.
  *
  * @param {string} tag of a language
  */
 export function wordedRules(tag) {
-  /** @type {Record<string, Record<string, Record<string, string>>>} */
-  const groupsByProtocol = breakTexts(tag).rules;
-  return Object.entries(groupsByProtocol).flatMap(([protocol, groups]) =>
+  return Object.entries(labelsIn(tag)).flatMap(([protocol, groups]) =>
     Object.entries(groups).flatMap(([group, rules]) =>
       Object.entries(rules).map(([name, rule]) => ({ protocol, group, name, rule })),
     ),
@@ -28,13 +32,11 @@ export function wordedRules(tag) {
 /**
  * The label of a switch. `serve` can add a user's protocol, whose bugs have only their own words.
  *
- * @param {Pick<Rule, 'protocol' | 'name' | 'label'>} bug
+ * @param {Pick<Rule, 'protocol' | 'group' | 'name' | 'label'>} bug
  * @param {string} tag of a language
  */
-export function ruleLabel({ protocol, name, label }, tag) {
-  const worded = wordedRules(tag).find((each) => each.protocol === protocol && each.name === name);
-  return worded?.rule ?? breakTexts(tag).ownRule({ bug: label });
-}
+export const ruleLabel = ({ protocol, group, name, label }, tag) =>
+  labelsIn(tag)[protocol]?.[group]?.[name] ?? breakTexts(tag).ownRule({ bug: label });
 
 /**
  * @param {import('../../core/session/wasm.js').Wasm} wasm
@@ -49,7 +51,7 @@ export const listRules = (wasm) =>
       .sort((one, other) => placeOf(one) - placeOf(other))
       .map((bug) => {
         const group = worded[placeOf(bug)]?.group ?? title;
-        const rule = ruleLabel({ ...bug, protocol }, 'en');
+        const rule = ruleLabel({ ...bug, protocol, group }, 'en');
         return { ...bug, protocol, group, rule, isFirst: FIRST.includes(bug.name) };
       });
   });
