@@ -220,7 +220,7 @@ test('after a jump, the rules panel finds the last rule of an earlier scene in s
   const view = slowDownViews(t);
   const show = t.mock.method(RulesPanel.prototype, 'show', () => {});
 
-  new StageRules({ querySelector() {} }, player, {}).follow(player.frame);
+  new StageRules({ querySelector() {} }, player).follow(player.frame);
 
   assert.ok(view.mock.callCount() <= 2, `${view.mock.callCount()} views`);
   const { report } = await new Promise((resolve) => show.mock.mockImplementation(resolve));

@@ -188,8 +188,8 @@ test('each reported rule holds for its values, each change has its rule, and eve
     }
     if (!report) continue;
     for (const name of BEYOND) if (records[name]) beyond.add(name);
-    for (const language of ['en', 'de', 'zh-Hans'].map(rulesTexts)) {
-      const { outcomes, sentence, notes } = light(report, language);
+    for (const tag of ['en', 'de', 'zh-Hans']) {
+      const { outcomes, sentence, notes } = light(report, tag);
       const lines = [...outcomes.values()].flatMap((outcome) => outcome.lines);
       assert.doesNotMatch([sentence, ...notes.map(String), ...lines].join(), /undefined|NaN|n0/);
       for (const [rule, { hasFired, deviates }] of outcomes) {
@@ -214,7 +214,7 @@ for (const [bug, rule] of [
 ]) {
   test(`the bug ${bug} shows as a broken rule`, () => {
     for (const { report } of faultRun({ seed: 1, bug }, 2500)) {
-      const { lit, outcomes, sentence, notes } = (report && light(report, texts)) ?? {};
+      const { lit, outcomes, sentence, notes } = (report && light(report, 'en')) ?? {};
       if (!outcomes?.get(lit)?.deviates) continue;
       return assert.deepEqual([lit, sentence.endsWith(texts.deviates), notes[0]], [rule, true, texts.notes.bug]);
     }
@@ -224,7 +224,7 @@ for (const [bug, rule] of [
 
 test('a commit loop that stops at an old term is not blamed on missing copies', () => {
   for (const { report } of faultRun({ seed: 1, bug: 'commit_stops_at_old_term' }, 2500)) {
-    const { lit, outcomes, sentence } = (report && light(report, texts)) ?? {};
+    const { lit, outcomes, sentence } = (report && light(report, 'en')) ?? {};
     if (!outcomes?.get(lit)?.deviates) continue;
     return assert.match(sentence, /^A majority stores entry \d+ from the current term, but n\d doesn’t commit it\./);
   }
@@ -257,6 +257,6 @@ test('the view names the entries that the store has refused', () => {
 
 test('the note on a jump appears only if the leader goes back further than the refused entry', () => {
   const notesOf = (next) =>
-    light({ node: 'n1', from: 'n2', records: { rejected: [{ index: 3, oldNext: 5, next, retries: 1 }] } }, texts).notes;
+    light({ node: 'n1', from: 'n2', records: { rejected: [{ index: 3, oldNext: 5, next, retries: 1 }] } }, 'en').notes;
   assert.deepEqual([notesOf(3), notesOf(2)], [[], [texts.notes.jumps]]);
 });

@@ -33,7 +33,7 @@ export function verdictOf({ kind, outcome }, tag) {
   const { newTerm } = teamTexts(tag);
   const report = readReport(outcome?.rules);
   if (!report) return undefined;
-  const { outcomes } = light(report, texts);
+  const { outcomes } = light(report, tag);
   const checks = Object.keys(CHECKS[kind]).flatMap((rule) =>
     outcomes.has(rule) ? { rule, ...outcomes.get(rule) } : [],
   );

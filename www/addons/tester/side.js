@@ -4,7 +4,6 @@ import { html, nothing, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { Diagram } from '../../views/diagram/diagram.js';
 import { RulesPanel } from '../../views/why/panel.js';
-import { rulesTexts } from '../../views/why/texts.js';
 import { plainText } from '../../core/texts/plain-text.js';
 import { commandPart, findingPart, messageList } from './finding.js';
 import { TestScenes } from './test-scenes.js';
@@ -22,7 +21,7 @@ export class SidePanel {
   /** The index of the finding that is told. */
   #finding = 0;
   #hosts = { diagram: document.createElement('div'), rules: document.createElement('div') };
-  #rules = new RulesPanel(this.#hosts.rules, rulesTexts('en'));
+  #rules = new RulesPanel(this.#hosts.rules, 'en');
   #diagram;
 
   /**

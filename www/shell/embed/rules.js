@@ -17,7 +17,7 @@ export function toggleRules(root, player) {
   const texts = rulesTexts(player.language.tag);
   const side = toggleSidePanel(root, 'rules', texts);
   if (!side) return;
-  const rules = new StageRules(side.body, player, texts);
+  const rules = new StageRules(side.body, player);
   const follow = () => player.frame && rules.follow(player.frame);
   // A pause changes no frame, but opens the section of the lit rule.
   for (const stop of [player.watch(follow), player.subscribe(follow)]) side.signal.addEventListener('abort', stop);

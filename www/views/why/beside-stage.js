@@ -4,7 +4,6 @@ import { html, render } from 'lit-html';
 import { toggleSidePanel } from '../../core/widgets/side-panel.js';
 import { Causes } from './causes.js';
 import { StageRules } from './stage-rules.js';
-import { rulesTexts } from './texts.js';
 import { whyTexts } from './texts/why.js';
 
 /** @param {string} className */
@@ -36,7 +35,7 @@ export function toggleRules(root, stage) {
     app.show('future', request);
   };
   const causes = new Causes(causesPage.element, app, { language, signal, stage, playElsewhere });
-  const rules = new StageRules(rulesPage.element, stage, rulesTexts(language.tag));
+  const rules = new StageRules(rulesPage.element, stage);
   const follow = () => stage.frame && rules.follow(stage.frame);
 
   // When the Lab opens, its own tab takes over.

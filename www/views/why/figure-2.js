@@ -2,11 +2,13 @@
 //
 // In a line of values, *3* is a number and {3} a term, which gets its color.
 
+import { joinSentences } from '../../core/model/punctuation.js';
 import { BEYOND, nodesOf } from './report.js';
+import { rulesTexts } from './texts.js';
 
 /** @typedef {import('./report.js').Report} Report */
 /** @typedef {import('./report.js').Values} Values */
-/** @typedef {ReturnType<typeof import('./texts.js').rulesTexts>} Texts */
+/** @typedef {ReturnType<typeof rulesTexts>} Texts */
 /** @typedef {keyof Texts['notes']} NoteKey */
 
 /** Figure 2 numbers only what a receiver does. */
@@ -325,10 +327,11 @@ const RULES = {
  * Decides what the panel shows of one step: which rules light up, the sentence, and the notes below it.
  *
  * @param {Report} report
- * @param {Texts} texts
+ * @param {string} tag of a language
  * @returns {Lighting}
  */
-export function light(report, texts) {
+export function light(report, tag) {
+  const texts = rulesTexts(tag);
   const outcomes = checkRules(report, texts);
   const lit = chooseLitRule(outcomes);
   const main = lit === undefined ? undefined : outcomes.get(lit);
@@ -343,14 +346,14 @@ export function light(report, texts) {
   let sentence = main?.sentence;
   if (sentence === undefined) {
     // No rule has anything to say, so the first note about something beyond Figure 2 becomes the sentence.
-    sentence = texts.twoSentences({ first: texts.beyond, second: texts.notes[beyond[0]] });
+    sentence = joinSentences([texts.beyond, texts.notes[beyond[0]]], tag);
     noteKeys.delete(beyond[0]);
   }
 
   return {
     outcomes,
     lit,
-    sentence: main?.deviates ? texts.twoSentences({ first: sentence, second: texts.deviates }) : sentence,
+    sentence: main?.deviates ? joinSentences([sentence, texts.deviates], tag) : sentence,
     notes: [...noteKeys].map((key) => texts.notes[key]),
     isRoutine: beyond.length === 0 && (!main || importanceOf(main) === 0),
   };

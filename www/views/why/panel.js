@@ -5,7 +5,9 @@
 
 import { html, nothing, render } from 'lit-html';
 import { epochClass } from '../../core/model/epoch-colors.js';
+import { joinSentences, spaceAfter } from '../../core/model/punctuation.js';
 import { ARRAYS, NUMBERED, SECTIONS, STATE, TWO_LINES, light } from './figure-2.js';
+import { rulesTexts } from './texts.js';
 
 /** @typedef {import('./figure-2.js').Texts} Texts */
 /** @typedef {import('./figure-2.js').Lighting} Lighting */
@@ -45,6 +47,7 @@ function classOf(rule, lighting) {
 
 export class RulesPanel {
   #host;
+  #tag;
   #texts;
   #open = 'appendEntries';
   /** @type {Shown} */
@@ -56,11 +59,12 @@ export class RulesPanel {
 
   /**
    * @param {HTMLElement} host
-   * @param {Texts} texts
+   * @param {string} tag of a language
    */
-  constructor(host, texts) {
+  constructor(host, tag) {
     this.#host = host;
-    this.#texts = texts;
+    this.#tag = tag;
+    this.#texts = rulesTexts(tag);
     // A panel can be filled before it is in the document.
     new ResizeObserver(() => this.#revealLit()).observe(host);
   }
@@ -69,7 +73,7 @@ export class RulesPanel {
   show(shown) {
     this.#shown = shown;
     const { report, isResting } = shown;
-    const lighting = report ? light(report, this.#texts) : shown.lighting;
+    const lighting = report ? light(report, this.#tag) : shown.lighting;
     const source = report ?? lighting;
     const follows = (isResting || !this.#followed) && source !== this.#followed;
     if (follows) {
@@ -116,8 +120,7 @@ export class RulesPanel {
   #allRules(lighting) {
     const texts = this.#texts;
     const notes = lighting?.notes ?? [];
-    // An empty first sentence leaves the gap that the language wants after the heading.
-    const noteText = notes.reduce((first, second) => texts.twoSentences({ first, second }), '');
+    const noteText = spaceAfter(texts.beyond) + joinSentences(notes, this.#tag);
     return html`<div class="rules-map">
         ${Object.entries({ ...SECTIONS, state: [] }).map(([name, rules]) => this.#button(name, rules, lighting))}
       </div>

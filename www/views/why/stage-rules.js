@@ -3,7 +3,6 @@
 import { light } from './figure-2.js';
 import { RulesPanel } from './panel.js';
 import { readReport } from './report.js';
-import { rulesTexts } from './texts.js';
 
 /** @typedef {import('../stage/frame.js').Frame} Frame */
 /** @typedef {import('../story/player.js').StoryPlayer} StoryPlayer */
@@ -21,7 +20,7 @@ function stepsOf(frames) {
     const report = readReport(rules);
     return report ? [{ step, report }] : [];
   });
-  const telling = steps.filter(({ report }) => !light(report, rulesTexts('en')).isRoutine);
+  const telling = steps.filter(({ report }) => !light(report, 'en').isRoutine);
   return telling.length > 0 ? telling : steps;
 }
 
@@ -55,11 +54,10 @@ export class StageRules {
   /**
    * @param {HTMLElement} host
    * @param {StoryPlayer} player
-   * @param {import('./figure-2.js').Texts} texts
    */
-  constructor(host, player, texts) {
+  constructor(host, player) {
     this.#player = player;
-    this.#panel = new RulesPanel(host, texts);
+    this.#panel = new RulesPanel(host, player.language.tag);
   }
 
   /** @param {Frame} frame on screen */

@@ -53,8 +53,6 @@ export const rulesTexts = defineMessages('rules', {
     rejected: 'If the logs differ, lower its nextIndex and try again.',
     commit: 'Commit up to a new index N if a majority has matchIndex ≥ N and log[N] is from my currentTerm.',
   },
-  /** Two sentences, each with its final punctuation. */
-  twoSentences: '{first} {second}',
   /** Where each group of variables lives. */
   places: {
     disk: 'On disk before I answer a request',

@@ -2,7 +2,6 @@
 
 import { RulesPanel } from '../../why/panel.js';
 import { readReport } from '../../why/report.js';
-import { rulesTexts } from '../../why/texts.js';
 
 export class LabRulesPanel {
   #app;
@@ -24,7 +23,7 @@ export class LabRulesPanel {
   constructor(host, app, stage) {
     this.#app = app;
     this.#stage = stage;
-    this.#panel = new RulesPanel(host, rulesTexts(app.language.tag));
+    this.#panel = new RulesPanel(host, app.language.tag);
     host.classList.add('rules-tab');
   }
 
