@@ -16,7 +16,7 @@ import { textsOf } from './words.js';
 
 /** @typedef {import('./text.js').Pen & { tag: string }} Pen */
 /** @typedef {{ classes: string, shapes: Shape[], y?: number }} Part a mark of the stage, moved down by `y` */
-/** @typedef {{ name: string, meaning: string, parts: Part[] }} LegendItem */
+/** @typedef {{ name: string, meaning: string, parts: Part[], role?: string }} LegendItem `role` is the one it explains */
 
 // Lengths in units. The origin of a picture is its middle.
 const WIDTH = 30;
@@ -79,6 +79,7 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   const items = [];
   if (roles.some(({ mark }) => mark === ROLE_MARK.follower)) {
     items.push({
+      role: 'server',
       name: texts.server,
       meaning: joinSentences(sentences, tag),
       parts: [{ classes: 'head plain', shapes: [...drawServer({}, pen), ...timer] }],
@@ -86,6 +87,7 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   }
   if (candidate) {
     items.push({
+      role: candidate.name,
       name: roleName(candidate.name, tag),
       meaning: texts.candidate,
       parts: [
@@ -96,6 +98,7 @@ function serverItems({ roles, epoch }, { nodes, timers = {}, commitWords }, pen)
   }
   if (leader && hasLeader) {
     items.push({
+      role: leader.name,
       name: roleName(leader.name, tag),
       meaning: texts.leader,
       parts: [{ classes: 'head crown', shapes: drawServer({ mark: ROLE_MARK.leader }, pen), y: 3 }],

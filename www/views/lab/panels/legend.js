@@ -49,7 +49,7 @@ export function drawLegend(host, app) {
   const texts = legendTexts(tag);
   const vocabulary = vocabularyOf(app);
   const basics = basicMarks(app.session.vocabulary, frameOf(app.session.view), tag);
-  const otherRoles = vocabulary.roles.filter((role) => !basics.some(({ name }) => name === role.label));
+  const otherRoles = vocabulary.roles.filter(({ name }) => !basics.some(({ role }) => role === name));
   const entry = (/** @type {unknown} */ term, /** @type {string} */ meaning) =>
     html`<div>
       <dt>${term}</dt>
