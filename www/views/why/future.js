@@ -9,7 +9,6 @@ import { queryError } from '../../core/session/explain.js';
 import { runToGoal } from '../../core/session/long-run.js';
 import { CANCELLED, DONE, fromErrorText, isAccepted, refused } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
-import { withTexts } from '../../core/texts/catalogs.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { pauseStageAt } from '../story/pause-at.js';
 import { branchName } from './branch-name.js';
@@ -226,8 +225,7 @@ export class Future {
   /** The run with this future, as a scenario. */
   async #write() {
     if (isAboutEntry(this.#claim)) {
-      // The captions of the stage may need a translation that is still loading.
-      const trial = await this.#openOrigin().then(withTexts);
+      const trial = await this.#openOrigin();
       this.#entry = new WatchedEntry(this.#claim, trial);
       trial.free();
       this.#schedule = this.#claim.schedule.slice(0, this.#entry.stepCount);

@@ -91,8 +91,7 @@ export class Section {
   async #createPanel() {
     this.#body.setAttribute('aria-busy', 'true');
     try {
-      const PanelClass = await this.info.load();
-      await withTexts(undefined);
+      const PanelClass = await withTexts(await this.info.load());
       if (this.#app.signal.aborted) return;
       this.#body.textContent = '';
       this.#panel = this.info.isPerCluster
