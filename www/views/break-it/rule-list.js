@@ -42,9 +42,9 @@ export class RuleList {
 
   /**
    * @param {() => void} onChange
-   * @param {string} [tag] of a language
+   * @param {string} tag of a language
    */
-  constructor(onChange, tag = 'en') {
+  constructor(onChange, tag) {
     this.#onChange = onChange;
     this.#tag = tag;
   }

@@ -21,9 +21,9 @@ const valueOf = ({ currentTarget }) => /** @type {HTMLInputElement | HTMLSelectE
  * @param {Name[]} methods
  * @param {Name} chosen
  * @param {(name: Name) => void} choose
- * @param {string} [tag] of a language
+ * @param {string} tag of a language
  */
-export const methodSelect = (methods, chosen, choose, tag = 'en') =>
+export const methodSelect = (methods, chosen, choose, tag) =>
   html`<select
     aria-label=${breakTexts(tag).search.method}
     @change=${(/** @type {Event} */ event) => choose(/** @type {Name} */ (valueOf(event)))}
