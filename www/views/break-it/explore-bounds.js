@@ -61,13 +61,12 @@ export function boundsForm({ limits, invariants, epoch }, form) {
 function invariantRow(form, invariants) {
   const { tag } = form;
   const texts = breakTexts(tag).bounds;
+  const all = { value: '', label: texts.allInvariants };
   const choices = invariants.map(({ name }) => ({ value: name, label: guaranteeName(name, tag) }));
   const chosen = invariants.find(({ name }) => name === form.bounds.invariant);
   const statement = chosen && (guaranteeStatement(chosen.name, tag) ?? inPageWords(chosen.sentence));
   return html`<div class="bound">
-    <label
-      >${texts.invariant} ${select(form, 'invariant', [{ value: '', label: texts.allInvariants }, ...choices])}</label
-    >
+    <label>${texts.invariant} ${select(form, 'invariant', [all, ...choices])}</label>
     ${description(form, 'invariant', statement ?? '')}
   </div>`;
 }

@@ -71,11 +71,13 @@ function nameGroup(group, translator) {
   const all = group.map((fault) => shownValues(fault, tag));
   const [values] = all;
   const victims = [...new Set(all.map(({ nodes, node, to }) => String(nodes ?? node ?? to)))].sort();
-  const facts = { ...values, count: group.length, victims, is_all: [values.links, values.nodes].includes('all') };
+  const isAll = values.links === 'all' || values.nodes === 'all';
 
+  // One link is `n1->n2`, or `n1--n2` for both ways.
   const [from, arrow, to] = `${values.links}`.split(/(->|--)/).map((part) => localName(part, tag));
-  const links = values.links && say('fault-links', { is_all: facts.is_all, is_one_way: arrow === '->', from, to });
-  const name = say(`fault.${values.rule ?? values.action ?? kind}`, { ...facts, links });
+  const links = values.links && say('fault-links', { is_all: isAll, is_one_way: arrow === '->', from, to });
+  const facts = { ...values, count: group.length, victims, is_all: isAll, links };
+  const name = say(`fault.${values.rule ?? values.action ?? kind}`, facts);
   const fault = values.partial ? say('fault-partial', { fault: name }) : name;
 
   const until = all[all.length - 1].at;

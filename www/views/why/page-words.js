@@ -111,7 +111,7 @@ const ARGUMENTS = {
  *
  * @param {StepParts} step
  * @param {string} mainTimer
- * @param {(argument: string) => string} word
+ * @param {(argument: string) => string} word puts a node, a link or a time into words
  * @param {string} tag of a language
  * @returns {[string, Values]}
  */
@@ -122,6 +122,7 @@ function splitStep({ verb, arguments: parts, command, groups }, mainTimer, word,
   if (!command) {
     const names = ARGUMENTS[verb] ?? ['node'];
     const values = Object.fromEntries(names.map((name, at) => [name, word(parts[at] ?? '')]));
+    // A step that names no link or node, such as `heal`, is about all of them.
     const isAll = ['', 'all'].includes(values.link ?? values.node);
     return [verb, { ...values, timer: values.timer || mainTimer, isAll, isNormal: values.drift === '0%' }];
   }

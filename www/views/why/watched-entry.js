@@ -80,15 +80,20 @@ export class WatchedEntry {
     const ownTerm = termIn(this.#start);
     const entry = ownTerm ? words.withTerm({ entry: place, term: ownTerm }) : place;
 
-    const hasReplacement = slotOf(this.#end, this.#holder, index) !== undefined;
-    const term = termIn(this.#end);
-    let last;
-    if (this.#isToBeCommitted) last = words.nowCommitted({ entry });
-    else if (hasReplacement) last = (term ? words.nowReplacedFromTerm : words.nowReplaced)({ entry, leader, term });
-    // The coordinator of two-phase commit discards its own entry.
-    else if (this.#leader === this.#holder) last = words.nowDiscarded({ entry });
-    else last = words.nowDiscardedFor({ entry, leader });
+    const last = this.#tellEnding(words, { entry, leader, term: termIn(this.#end) });
     return { first: tidySpaces(words.watch({ entry }), language.tag), last: tidySpaces(last, language.tag) };
+  }
+
+  /**
+   * @param {ReturnType<typeof whyTexts>} words
+   * @param {{ entry: string, leader: string, term: string | undefined }} values `term` is that of the replacement
+   */
+  #tellEnding(words, values) {
+    if (this.#isToBeCommitted) return words.nowCommitted(values);
+    const hasReplacement = slotOf(this.#end, this.#holder, this.#index) !== undefined;
+    if (hasReplacement) return values.term ? words.nowReplacedFromTerm(values) : words.nowReplaced(values);
+    // The coordinator of two-phase commit discards its own entry.
+    return this.#leader === this.#holder ? words.nowDiscarded(values) : words.nowDiscardedFor(values);
   }
 
   /**

@@ -157,12 +157,11 @@ export class Bar {
       hint: labTexts(this.#app.language.tag).withKey({ label: hint, key: keyLabel(name) }),
       run: () => this.#app.run(name),
     });
-    return [
-      { ...tool('undo', texts.undo, undo ? texts.undoStep({ step: undo }) : texts.undo), isDisabled: !canUndo },
-      ...(this.#timeline && branches > 1
-        ? [tool('branches', texts.branches({ count: branches }), texts.branchesHint)]
-        : []),
-    ];
+
+    const undoHint = undo ? texts.undoStep({ step: undo }) : texts.undo;
+    const undoTool = { ...tool('undo', texts.undo, undoHint), isDisabled: !canUndo };
+    if (!this.#timeline || branches <= 1) return [undoTool];
+    return [undoTool, tool('branches', texts.branches({ count: branches }), texts.branchesHint)];
   }
 
   /** The ways through time that have no button, and then the entries of the page. */

@@ -85,12 +85,9 @@ export class FindPanel {
     const { subject } = this.#search;
     const isBranch = subject?.method === 'here' && subject.runId === this.#app.session.runId;
     const error = this.#app.feedback('find');
+    const verdict = this.#texts.sentence({ text: brokenTitle(found.invariant, this.#search.tag) });
     return html`<section aria-label=${this.#texts.result}>
-      <p>
-        <strong class="failed"
-          >${this.#texts.sentence({ text: brokenTitle(found.invariant, this.#search.tag) })}</strong
-        >
-      </p>
+      <p><strong class="failed">${verdict}</strong></p>
       <button type="button" class="primary" @click=${() => (isBranch ? this.#openBranch(found) : this.#open(found))}>
         ${isBranch ? this.#texts.openBranch : this.#texts.open}
       </button>

@@ -136,6 +136,30 @@ export function describeMessage(message, isInFlight, contents, app) {
 }
 
 /**
+ * The facts that every protocol has, without those that the node lists among its own.
+ *
+ * @param {NodeCard} card
+ * @param {App} app
+ * @returns {[string, unknown][]}
+ */
+function neutralRows(card, app) {
+  const { view, vocabulary } = app.session;
+  const { tag } = app.language;
+  const local = vocabularyOf(app);
+  const texts = stateTexts(tag).node;
+  const { node } = card;
+
+  const rows = [
+    { name: vocabulary.committed, label: local.committed, value: tracksCommits(card) ? node.committed : undefined },
+    { name: vocabulary.applied, label: local.applied, value: tracksCommits(card) ? node.applied : undefined },
+    { name: `last ${vocabulary.slot}`, label: texts.last({ slot: local.slot }), value: node.last_slot },
+    { name: 'leader', label: texts.leader, value: node.leader && displayName(view, node.leader, tag) },
+  ];
+  const ownNames = new Set(node.facts.map(({ name }) => name));
+  return rows.filter(({ name }) => !ownNames.has(name)).map(({ label, value }) => [label, value]);
+}
+
+/**
  * @param {NodeCard} card
  * @param {App} app
  * @returns {Description}
@@ -147,16 +171,6 @@ export function describeNode(card, app) {
   const texts = stateTexts(tag).node;
   const { node } = card;
 
-  // The protocol may have its own name for a neutral fact.
-  const isOwn = (/** @type {string} */ english) => node.facts.some(({ name }) => name === english);
-  const english = app.session.vocabulary;
-  /** @type {[english: string, name: string, value: unknown][]} */
-  const neutral = [
-    [english.committed, vocabulary.committed, tracksCommits(card) ? node.committed : undefined],
-    [english.applied, vocabulary.applied, tracksCommits(card) ? node.applied : undefined],
-    [`last ${english.slot}`, texts.last({ slot: vocabulary.slot }), node.last_slot],
-    ['leader', texts.leader, node.leader && displayName(view, node.leader, tag)],
-  ];
   /** @type {(timer: NodeCard['timers'][number]) => [string, string]} */
   const timerRow = ({ name, due }) => [
     texts.timer({ name: timerName(name, tag) }),
@@ -169,8 +183,7 @@ export function describeNode(card, app) {
     ...card.timers.map(timerRow),
     [texts.store, node.store?.map(([key, value]) => `${key}=${value}`).join(', ')],
   ];
-  const neutralRows = neutral.filter(([name]) => !isOwn(name)).map(([, ...row]) => row);
-  const rows = [...neutralRows, ...factRows(node.facts, app), ...machine];
+  const rows = [...neutralRows(card, app), ...factRows(node.facts, app), ...machine];
   const state = card.up
     ? joinItems([roleName(node.role, tag), ...nodeProblems(card, tag)], tag)
     : nodeProblem(card, tag);

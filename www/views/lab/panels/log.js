@@ -234,13 +234,9 @@ export class LogPanel {
   #slotTitle(name, node, { index, text, content, epoch, committed }, differs, contradiction) {
     const vocabulary = vocabularyOf(this.#app);
     const texts = this.#texts;
+    const command = entryText(wordsOf(text, content).text, { tag: this.#tag });
     const facts = [
-      texts.entry({
-        name,
-        slot: vocabulary.slot,
-        index,
-        command: entryText(wordsOf(text, content).text, { tag: this.#tag }),
-      }),
+      texts.entry({ name, slot: vocabulary.slot, index, command }),
       `${vocabulary.epoch} ${epoch.text}`,
       committed ? texts.committed : texts.uncommitted,
     ];

@@ -182,8 +182,10 @@ export class MembersPanel {
     if (!leader) return stateTexts(this.#tag).resize.noLeader;
     const names = steps.map((step) => step.split(' ').slice(2).join(' '));
     const texts = this.#texts;
-    if (names.length > 0)
-      return texts.steps({ steps: names.reduce((first, second) => texts.sequence({ first, second })) });
+    if (names.length > 0) {
+      const sequence = names.reduce((first, second) => texts.sequence({ first, second }));
+      return texts.steps({ steps: sequence });
+    }
     const command = this.#commandForAll();
     return html`${command?.sentence ?? ''} <cite>${sectionLabel(command?.section ?? '', this.#tag)}</cite>`;
   }
