@@ -23,7 +23,7 @@ const listFormats = new Map();
  * @param {readonly (string | number)[]} items
  * @param {string} tag of a language
  */
-export function formatList(items, tag) {
+function formatList(items, tag) {
   // Only the British format has no comma before "and".
   const format = listFormats.get(tag) ?? new Intl.ListFormat(tag === 'en' ? 'en-GB' : tag);
   listFormats.set(tag, format);
