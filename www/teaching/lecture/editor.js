@@ -196,11 +196,8 @@ class LectureEditor {
     const url = pageUrl();
     url.searchParams.set('view', 'stage');
     try {
-      this.#result = await copyText(
-        `${url.href}${await encodeLink(this.#text, this.#language.tag)}`,
-        null,
-        this.#words.copying,
-      );
+      const link = url.href + (await encodeLink(this.#text, this.#language.tag));
+      this.#result = await copyText(link, null, this.#language.texts.clipboard);
     } catch (error) {
       this.#result = errorMessage(error);
     }

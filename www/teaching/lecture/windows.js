@@ -170,7 +170,7 @@ export class TalkWindow {
         talk && this.#openMenu(words.goTo, partActions(talk, language, { isPresenter: Boolean(this.#panel) })),
       'black-screen': () => this.#share({ isBlack: !this.#isBlack }),
       pen: () => this.pen.takeNextTool(),
-      'full-screen': () => toggleFullScreen().catch(() => say(words.noFullScreen)),
+      'full-screen': () => toggleFullScreen().catch(() => say(pageTexts(language.tag).noFullScreen)),
       presenter: () => this.#openOther(),
       experiment: () => this.#openFrontPage(),
       ...locals,

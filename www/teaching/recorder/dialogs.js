@@ -7,6 +7,7 @@ import { elementSnippet } from '../../core/dialogs/embed.js';
 import { readScenarioFile, titleAsName } from '../../core/dialogs/files.js';
 import { errorMessage } from '../../core/model/errors.js';
 import { joinNames } from '../../core/model/punctuation.js';
+import { stageTexts } from '../../core/texts/stage.js';
 import { choiceLabel } from '../../views/story/quiz.js';
 import { copyText } from '../../core/widgets/clipboard.js';
 import { closeDialog, openDialog } from '../../core/widgets/dialog.js';
@@ -247,7 +248,8 @@ class ResultDialog {
   #section(name, text, { rows, moreButtons }) {
     const words = this.#words[name];
     const copy = async () => {
-      this.#status = { [name]: await copyText(text, fieldOf(this.#body, `[name="${name}"]`), this.#words) };
+      const field = fieldOf(this.#body, `[name="${name}"]`);
+      this.#status = { [name]: await copyText(text, field, stageTexts(this.#tag).clipboard) };
       this.#render();
     };
     return html`<section>

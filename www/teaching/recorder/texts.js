@@ -140,8 +140,6 @@ export const recorderTexts = defineMessages('recorder', {
     save: 'Save as a file',
     lecture: 'Lecture',
     addToLecture: 'Add to a lecture',
-    copied: 'Copied.',
-    selected: 'Selected: copy it now.',
     saved: 'Saved as {name}.',
     leftOut: 'Left out as unplayable: scene {scenes}.',
     outdated: 'Changed since you wrote its caption: scene {scenes}.',

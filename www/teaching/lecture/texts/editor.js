@@ -70,7 +70,6 @@ export const editorTexts = defineMessages('lecture-editor', {
   start: 'Start',
   save: 'Save as a file',
   copyLink: 'Copy a link',
-  copying: { copied: 'Copied.', selected: 'Selected: copy it now.' },
   locked:
     'Your last lecture was stored by a newer version of this app and will not be overwritten. Save this one as a file.',
   notStored: 'This browser cannot store your changes. Save the lecture as a file before you close the editor.',

@@ -36,7 +36,6 @@ export const lectureTexts = defineMessages('lecture', {
   code: 'QR code',
   experiment: 'Experiment in a new tab',
   fullScreen: 'Full screen',
-  noFullScreen: 'Full screen is not available here.',
   blocked: 'The browser has blocked the new window. Allow pop-ups for this page.',
   needsStorage: 'For a second window, allow this site to store data in this browser.',
   noOtherWindow: 'No lecture is running in another window. Open a lecture first.',
