@@ -106,10 +106,12 @@ export function clockTemplate(start, reset, tag) {
  * @param {Action<Command>} action
  * @param {(action: Action<Command>) => unknown} run
  */
-export const actionButton = (action, run) =>
-  html`<button type="button" aria-pressed=${action.isOn ?? nothing} @click=${() => run(action)}>
-    ${action.label}${action.key ? html` <kbd aria-hidden="true">${localKey(action.key, document.documentElement.lang)}</kbd>` : nothing}
+export function actionButton(action, run) {
+  const key = action.key && localKey(action.key, document.documentElement.lang);
+  return html`<button type="button" aria-pressed=${action.isOn ?? nothing} @click=${() => run(action)}>
+    ${action.label}${key ? html` <kbd aria-hidden="true">${key}</kbd>` : nothing}
   </button>`;
+}
 
 /**
  * Where no phones count the answers, the presenter can. Each digit is noted at once, since the next key may come from a

@@ -75,7 +75,7 @@ export async function tellRun(wasm, current, tag = 'en') {
     const start = lastSay < 0 ? 0 : byUser;
     if (start < 0) return write(textsOf(lines));
     /** @type {string[] | undefined} */
-    const told = session.query((core) => tellLines(core, lines, start, STORABLE.restOfRun));
+    const told = session.query((core) => tellLines(core, lines, start));
     return write([...textsOf(lines.slice(0, start)), ...(told ?? [])]);
   } finally {
     session.close();
@@ -86,9 +86,8 @@ export async function tellRun(wasm, current, tag = 'en') {
  * @param {import('../../core/session/wasm.js').Core} core which has played the lines
  * @param {Line[]} lines
  * @param {number} start the first line that needs a scene
- * @param {string} rest the caption for what follows the last scene
  */
-function tellLines(core, lines, start, rest) {
+function tellLines(core, lines, start) {
   const end = core.view(undefined).steps;
   // Finds the last step before that line.
   let low = 0;
@@ -116,5 +115,5 @@ function tellLines(core, lines, start, rest) {
     if (position > next || wait.length > 0) told.push(say, ...textsOf(lines.slice(next, position)), ...wait);
     next = position;
   }
-  return [...told, `say "${cleanText(rest)}"`, ...textsOf(lines.slice(next))];
+  return [...told, `say "${STORABLE.restOfRun}"`, ...textsOf(lines.slice(next))];
 }

@@ -34,11 +34,8 @@ export function sceneLink({ story, scene, event }) {
  * @param {import('../../../core/session/app.js').App} app
  * @param {ShippedScene} [shipped] its scene, if a link can name it
  */
-export const linkTo = async ({ player }, shipped) =>
-  shipped
-    ? sceneLink(shipped)
-    : runPage() +
-      (await encodeLink(
-        player.readNow((session) => session.script()),
-        document.documentElement.lang,
-      ));
+export async function linkTo({ player, language }, shipped) {
+  if (shipped) return sceneLink(shipped);
+  const script = player.readNow((session) => session.script());
+  return runPage() + (await encodeLink(script, language.tag));
+}

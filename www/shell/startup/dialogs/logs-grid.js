@@ -50,5 +50,7 @@ function cells(terms, columnCount, words) {
   if (terms.length === 0) return html`<td class="logs-aside" colspan=${Math.max(1, columnCount)}>${words.empty}</td>`;
   const entries = terms.slice(0, columnCount).map((number) => html`<td class=${epochClass({ number })}>${number}</td>`);
   const hiddenCount = terms.length - columnCount;
-  return html`${entries}${hiddenCount > 0 ? html`<td class="logs-aside">${words.more({ entries: hiddenCount })}</td>` : nothing}`;
+  if (hiddenCount <= 0) return entries;
+  return html`${entries}
+    <td class="logs-aside">${words.more({ entries: hiddenCount })}</td>`;
 }

@@ -96,18 +96,12 @@ class SharedMoment {
       this.#done = { part: donePart, result: doneResult };
       draw();
     };
+    const { clipboard } = this.#app.language.texts;
     const copyLink = async () => {
-      if (this.#link !== '')
-        finish(
-          'link',
-          await copyText(this.#link, body.querySelector('[name="link"]'), this.#app.language.texts.clipboard),
-        );
+      if (this.#link !== '') finish('link', await copyText(this.#link, body.querySelector('[name="link"]'), clipboard));
     };
     const copyScript = async () =>
-      finish(
-        'text',
-        await copyText(this.#script, body.querySelector('[name="script"]'), this.#app.language.texts.clipboard),
-      );
+      finish('text', await copyText(this.#script, body.querySelector('[name="script"]'), clipboard));
     const save = () => {
       saveFile(this.#fileName, this.#script);
       finish('text', texts.file.saved({ file: this.#fileName }));
