@@ -9,6 +9,7 @@ import { Scenes } from '../views/story/scenes.js';
 import { tellRun } from '../teaching/lecture/told-run.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
+import { needs } from './translated.js';
 
 async function open(text) {
   const session = new Session(wasm, {});
@@ -40,6 +41,13 @@ test('a run of the Lab gets a title, and a scene for each action and for what fo
   const [title, ...sentences] = await tell(session);
   assert.equal(title, 'A run of Raft');
   assert.match(sentences.join('\n'), /lead[^]*a=1[^]*crash[^]*lead[^]*restart/);
+});
+
+test('the title names the protocol in the language of the page', needs('zh-Hans', 'vocabulary'), async () => {
+  const session = new Session(wasm, { protocol: 'two_phase_commit' });
+  await session.seekTime(700_000);
+  assert.equal(session.apply('crash n2'), undefined);
+  assert.match(wasm.read_outline(await tellRun(wasm, session, 'zh-Hans')).title, /两阶段提交/);
 });
 
 test('a story keeps its scenes, up to where the user has changed it', async () => {

@@ -4,6 +4,7 @@
 // lines between its steps. No step moves, so the story is the same run.
 
 import { STORABLE } from '../../core/model/storable.js';
+import { localVocabulary } from '../../core/model/vocabulary.js';
 import { WITHOUT_MOMENT, editScenario } from '../../core/session/edit-scenario.js';
 import { Session } from '../../core/session/session.js';
 import { cleanText } from '../recorder/story-file.js';
@@ -48,7 +49,7 @@ export async function tellRun(wasm, current, tag = 'en') {
     const write = (/** @type {string[] | undefined} */ script = undefined) =>
       editScenario(wasm, saved, {
         ...WITHOUT_MOMENT,
-        title: title || words.myRun({ protocol: session.vocabulary.title }),
+        title: title || words.myRun({ protocol: localVocabulary(session.vocabulary, tag).title }),
         ...(script && { script: script.join('\n') }),
       });
 
