@@ -175,7 +175,12 @@ test('Chinese is split into words, in queries and in texts', needs('zh-Hans', ..
   assert.equal(firstTitle('选主'), '选举');
   assert.equal(firstTitle('多数'), '多数派');
 
+  // The segmenter knows neither 多数派 nor 超时 as one word.
+  assert.equal(firstTitle('多数派'), '多数派');
+  assert.equal(firstTitle('选举超时'), '选举定时器');
+
   if (!(await isLessonCurrent('zh-Hans', 'split-vote'))) return;
+  assert.match(searches['zh-Hans']('超时')[0].href, /split-vote\.html/);
   const [{ passage }] = searches['zh-Hans']('随机超时').filter(({ href }) => href.endsWith('#breaking-the-tie'));
   assert.ok(passage.some(({ text, isMatch }) => isMatch && text === '随机'));
   assert.ok(passage.map(({ text }) => text).join('').length < 220);
