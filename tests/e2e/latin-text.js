@@ -19,10 +19,8 @@ const MARKED_ENGLISH = [
   'a[hreflang=en], .language-dialog button',
   // Titles, summaries and questions of lessons, which are Markdown files. The pseudo-language has none.
   '.lessons li > *, .frame > b, .frame li, .offers b, .lecture-question optgroup',
-  // The handout of the programming lab is part of the manual.
-  '.frame > div',
   // What the history checker says.
-  '.frame > .requests, .verdict.not_linearizable span',
+  '.verdict.not_linearizable span',
 ];
 
 const ALLOWED = [

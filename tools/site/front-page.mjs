@@ -3,13 +3,14 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { EXAMPLE } from '../../www/addons/history/example-history.js';
-import { WINDOW_SIZE, layoutWindow } from '../../www/addons/history/history-window.js';
+import { layoutWindow } from '../../www/addons/history/history-window.js';
 import { LECTURES } from '../../www/core/model/lectures.js';
 import { BAR } from '../../www/core/model/request-chart.js';
 import { element, escapeXml } from '../../www/views/stage/to-svg.js';
 import { readLessons } from '../lessons/lesson-files.mjs';
+import { checkExampleHistory } from '../translations/extractors/site-pictures.mjs';
 import { writeOffers } from './offers.mjs';
-import { captionedPicture, entrance, footer, openEdition, picture } from './overview-parts.mjs';
+import { captionedPicture, entrance, footer, openEdition, picture, pictureText } from './overview-parts.mjs';
 import { storyCards } from './story-cards.mjs';
 
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
@@ -63,21 +64,21 @@ function drawHistory({ width, height, lanes, bars }) {
     element('text', { class: 'wrong', x, y: y - 6 }, escapeXml(place)),
   ]);
   const viewBox = `${-LANE_NAMES} 0 ${LANE_NAMES + width} ${height}`;
-  // The history checker has no translations.
-  return element('svg', { class: 'requests', viewBox, lang: 'en' }, [...names, ...requests].join(''));
+  return element('svg', { class: 'requests', viewBox }, [...names, ...requests].join(''));
 }
 
 /** @param {Edition} edition */
-function test({ wasm, link, place, words: { front: words } }) {
-  const history = new wasm.JudgedHistory(EXAMPLE.name, EXAMPLE.text, undefined, 1);
-  history.find_conflict();
-  /** @type {import('../../www/addons/history/history-window.js').FileReport} */
-  const report = history.report(undefined, undefined, WINDOW_SIZE, false);
-  if (!report.isConflict) throw new Error(`The checker finds no contradiction in ${EXAMPLE.name}.`);
+function test({ wasm, tag, link, place, words: { front: words } }) {
+  const report = checkExampleHistory(wasm);
+  const requests = report.requests.map((request, at) => ({
+    ...request,
+    command: pictureText(`request.${at}.command`, request.command, tag),
+    place: pictureText(`request.${at}.place`, request.place, tag),
+  }));
   return entrance({
     title: words.test,
     figure: `<small>${EXAMPLE.name}</small><b class="wrong">${words.notLinearizable}</b>
-${drawHistory(layoutWindow(report))}<span>${words.conflict({ count: report.total })}</span>`,
+${drawHistory(layoutWindow({ ...report, requests }))}<span>${words.conflict({ count: report.total })}</span>`,
     text: words.testText,
     links: [
       [words.testGuide, `${place('docs')}test-your-raft.html`],

@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'smol-toml';
+import { defineExtracted } from '#messages';
 import { sceneCount } from '../../www/core/model/scene-ids.js';
 import { siteTexts } from '../../www/site/pages/texts.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
@@ -22,6 +23,15 @@ import { sceneOf, thumbnail } from './thumbnail.mjs';
  */
 /** @typedef {Awaited<ReturnType<typeof openEdition>>} Edition */
 /** @typedef {[label: string, href: string]} Link */
+
+const pictureTexts = defineExtracted('site-pictures');
+
+/**
+ * @param {string} key in the catalog `site-pictures`
+ * @param {string} english
+ * @param {string} tag
+ */
+export const pictureText = (key, english, tag) => pictureTexts(tag)[key]?.() ?? english;
 
 /**
  * The stories of the site, each with as many scenes as its bar counts. Tasks belong to the course.

@@ -1,6 +1,4 @@
 // The page Teach: the lectures, the recorder, the live room, the exercises, and what else a course needs.
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { epochClass } from '../../www/core/model/epoch-colors.js';
 import { LECTURES } from '../../www/core/model/lectures.js';
 import { bookTexts } from '../../www/teaching/course/texts/book.js';
@@ -9,7 +7,8 @@ import { KINDS, LEVELS } from '../lessons/exercises.mjs';
 import { translateExercise } from '../lessons/translate-exercise.mjs';
 import { readLessons } from '../lessons/lesson-files.mjs';
 import { readBuiltInLecture } from '../shared/built-in-lectures.mjs';
-import { captionedPicture, entrance } from './overview-parts.mjs';
+import { readLabStages } from '../translations/extractors/site-pictures.mjs';
+import { captionedPicture, entrance, pictureText } from './overview-parts.mjs';
 import { CARDS } from './story-cards.mjs';
 
 /** @typedef {import('./overview-parts.mjs').Edition} Edition */
@@ -81,7 +80,7 @@ function exerciseFigure({ wasm, tag }) {
  *
  * @param {Edition} edition
  */
-async function coursework({ from, tag, root, place, words: { teach } }) {
+async function coursework({ tag, root, place, words: { teach } }) {
   const titles = (await readLessons(tag)).map((lesson) => `<li lang="${lesson.tag}">${escapeXml(lesson.title)}</li>`);
   const lessons = entrance(
     {
@@ -104,12 +103,11 @@ async function coursework({ from, tag, root, place, words: { teach } }) {
     },
     'h3',
   );
-  const handout = await readFile(join(from, '../templates/lab/README.md'), 'utf8');
-  const stages = [...handout.matchAll(/^## Stage \d+: (.)(.*)/gm)].map(([, first, rest]) => first.toUpperCase() + rest);
+  const stages = readLabStages().map((title, at) => pictureText(`stage.${at + 1}`, title, tag));
   const lab = entrance(
     {
       title: teach.lab,
-      figure: `<div lang="en">${listOf(stages)}</div>`,
+      figure: listOf(stages),
       text: teach.labText({ parts: stages.length }),
       links: [[teach.labStart, `${root}docs/lab.html`]],
     },

@@ -8,6 +8,7 @@ import { OVERVIEW_PAGES } from '../../tools/site/overview-pages.mjs';
 import { LECTURES } from '../core/model/lectures.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { loadLanguage } from '../core/texts/languages.js';
+import { needs } from './translated.js';
 import { themeTitle } from '../../tools/site/story-cards.mjs';
 
 const SITE = 'https://site.example/raft/';
@@ -94,7 +95,7 @@ test('Teach leads to the export for Moodle and Canvas, and to the lab with its s
     const { hash } = links.find(({ pathname, hash }) => pathname.endsWith('/exercises.html') && hash);
     assert.match(read('docs/exercises.html'), new RegExp(`id="${hash.slice(1)}".*Moodle and Canvas`));
     assert.ok(links.some(({ pathname }) => pathname.endsWith('/docs/lab.html')));
-    assert.match(page.html, /<li>One primary<\/li>/);
+    if (page.tag === 'en') assert.match(page.html, /<li>One primary<\/li>/);
   }
 });
 
@@ -146,4 +147,10 @@ test('chats find a title and a description without the address of the site', () 
 test('every theme has a heading that can be translated', () => {
   const keys = new Proxy({}, { get: () => 'from the catalog' });
   for (const { theme } of stories) assert.equal(themeTitle({ themes: keys }, theme), 'from the catalog', theme);
+});
+
+test('the example history and the stages of the lab are translated', needs('de', 'site-pictures'), () => {
+  const germanHtml = (place) => pagesOf(place).find(({ tag }) => tag === 'de').html;
+  assert.match(germanHtml('front'), />1 schreiben → OK<.*>Zeilen 1 und 2</);
+  assert.match(germanHtml('teach'), /<li>Verlust und Duplikate</);
 });
