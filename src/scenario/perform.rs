@@ -23,15 +23,19 @@ impl Run {
     }
 
     /// Takes a step of a person, which can also name messages as a script does: `drop n1->n3`, `settle`. Returns its
-    /// text, with nodes in place of roles if it was a single step. After an error nothing has changed.
+    /// text, with nodes in place of roles if it was a single step. Returns `None` if it names messages and none is
+    /// on its way. Then, and after an error, nothing has changed.
     #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
-    pub(crate) fn perform_by_hand(&mut self, text: &str) -> Result<String, String> {
-        let card = playground::card(&self.cluster.settings().protocol).map_err(|error| error.to_string())?;
-        let Some(line @ Line { wait: None, action: Some(action) }) = &Line::parse(text, &card)? else {
-            return Err("expected a step without `at` or `when`, such as `crash n3`".to_string());
+    pub(crate) fn perform_by_hand(&mut self, text: &str) -> Result<Option<String>, Refusal> {
+        let card = playground::card(&self.cluster.settings().protocol).map_err(|error| error.to_string());
+        let parsed = card.and_then(|card| Line::parse(text, &card)).map_err(Refusal::unreadable)?;
+        let Some(line @ Line { wait: None, action: Some(action) }) = &parsed else {
+            return Err(Refusal::unreadable("expected a step without `at` or `when`, such as `crash n3`".to_string()));
         };
         if action.is_text() || action.is_check() {
-            return Err("this line only works in a script: enter a step, such as `crash n3`".to_string());
+            return Err(Refusal::unreadable(
+                "this line only works in a script: enter a step, such as `crash n3`".to_string(),
+            ));
         }
 
         let steps_before = self.cluster.script().len();
@@ -42,9 +46,9 @@ impl Run {
         }
 
         match &self.cluster.script()[steps_before..] {
-            [] => Err(result.map_or_else(|why| why.to_string(), |()| "no such message is on its way".to_string())),
-            [only] => Ok(only.step.to_string()),
-            _ => Ok(action.to_string()),
+            [] => result.map(|()| None),
+            [only] => Ok(Some(only.step.to_string())),
+            _ => Ok(Some(action.to_string())),
         }
     }
 

@@ -71,11 +71,15 @@ function collectTexts({ verbatim, markedEnglish }) {
   return found.filter(({ text }) => /[a-z]/i.test(text));
 }
 
-/** @returns {Promise<string[]>} a line for each text with Latin words that are not allowed */
-export async function findLatinText(page) {
+/**
+ * @param {RegExp[]} alsoAllowed on this page
+ * @returns {Promise<string[]>} a line for each text with Latin words that are not allowed
+ */
+export async function findLatinText(page, alsoAllowed = []) {
+  const allowed = [...alsoAllowed, ...ALLOWED];
   const texts = await page.evaluate(collectTexts, { verbatim: VERBATIM.join(), markedEnglish: MARKED_ENGLISH.join() });
   return texts.flatMap(({ text, place }) => {
-    const words = ALLOWED.reduce((rest, pattern) => rest.replace(pattern, ' '), text).match(/[a-z]+/gi);
+    const words = allowed.reduce((rest, pattern) => rest.replace(pattern, ' '), text).match(/[a-z]+/gi);
     return words ? [`${[...new Set(words)].join(' ')} | ${place} | ${text.trim().replace(/\s+/g, ' ')}`] : [];
   });
 }

@@ -9,6 +9,7 @@ import { cp, readFile, stat, writeFile } from 'node:fs/promises';
 import { basename, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
+import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { makeBook, prepareBook, scriptFor } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
 import { CHUNK_NAMES, finishChunks } from './chunks.mjs';
@@ -16,7 +17,7 @@ import { withFirstScreen } from './first-screen.mjs';
 import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { writeLanguageFiles } from './language-files.mjs';
 import { copyMinimal } from './minimal.mjs';
-import { LANGUAGES } from '../shared/languages.mjs';
+import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
 import { makeManual } from '../manual/manual.mjs';
 import { writeSearchIndex } from '../search/search-index.mjs';
 import { writeOverviewPages } from '../site/overview-pages.mjs';
@@ -359,6 +360,11 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  */
 async function bundleRoom(from, to, options) {
   await writePhoneTexts(from, to);
+  // www/addons/room/steer.js fetches the one in its language.
+  for (const tag of TRANSLATIONS) {
+    await useTranslation(tag);
+    await writeFile(join(to, `header-${tag}.json`), JSON.stringify(siteHeader({ root: '../', tag })));
+  }
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
     const script = join(from, `addons/room/${name}.js`);
     const plugins = [ownStyles, ...(name === 'phone' ? [compileOnly(isShownOnPhone)] : []), ...(options.plugins ?? [])];

@@ -49,6 +49,7 @@ const NEVER_SHOWN = {
   events: ['refusal.'],
   claims: ['mechanism.'],
   violations: ['gap.'],
+  'room-server': ['presenter.'],
   // A team sees single rules, and not the whole panel.
   rules: ['sections.', 'places.', 'variables.'],
 };

@@ -1,9 +1,9 @@
 // Finds the English that the Rust source declares with the macros of src/protocol/sentence.rs.
 import { isString, readRustFiles, textOf, tokensOf } from './rust-source.mjs';
 
-const MACROS = ['sentence', 'refusal', 'reason', 'claim', 'violation'];
+const MACROS = ['sentence', 'refusal', 'reason', 'claim', 'violation', 'notice'];
 
-/** @typedef {'sentence' | 'refusal' | 'reason' | 'claim' | 'violation'} Macro */
+/** @typedef {'sentence' | 'refusal' | 'reason' | 'claim' | 'violation' | 'notice'} Macro */
 
 /**
  * What all declarations of a kind say together.

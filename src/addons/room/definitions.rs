@@ -18,6 +18,7 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use toml::de::DeTable;
 
+use super::notice::{Notice, notice};
 use super::wire::{self, Applied, DefinitionKind as Kind, File, RoomState, Shipped, Source};
 use crate::playground::settings::TomlString;
 use crate::scenario::{self, FORMAT, Run, Scenario, ScenarioError, ScriptAction};
@@ -104,12 +105,12 @@ enum Content {
 impl Definitions {
     /// Finds the errors that do not depend on what a room server has.
     pub(crate) fn check(files: &[File]) -> Result<(), String> {
-        Definitions::default().parse_all(files, &mut Vec::new()).map(drop)
+        Definitions::default().parse_all(files, &mut Vec::new()).map(drop).map_err(|why| why.text)
     }
 
     /// Returns these definitions with the files added, and a summary for the user. If any file is wrong, none is
     /// applied. This plays the files' scripts, which can take seconds.
-    pub(crate) fn apply(&self, files: &[File]) -> Result<(Definitions, Applied), String> {
+    pub(crate) fn apply(&self, files: &[File]) -> Result<(Definitions, Applied), Notice> {
         let mut next = self.clone();
         let mut applied = Applied::default();
         let mut parsed_files = self.parse_all(files, &mut applied.warnings)?;
@@ -126,9 +127,9 @@ impl Definitions {
                 if other_id == revision.id {
                     continue;
                 }
-                return Err(format!(
-                    "{other_file} and {} differ, but both define `{name}`: rename one of them",
-                    file.name
+                return Err(notice!(
+                    "presenter.same-name"(first = other_file, second = file.name, name),
+                    "{first} and {second} differ, but both define `{name}`: rename one of them"
                 ));
             }
             if self.is_unchanged(&name, &revision) {
@@ -153,17 +154,20 @@ impl Definitions {
                 let revision = next.refreshed_lecture(name, latest, &mut applied.warnings)?;
                 if !self.is_unchanged(name, &revision) {
                     next.add(name, revision);
-                    let why =
-                        format!("the lecture `{name}` also has a new revision, because it uses a changed scenario");
-                    applied.warnings.push(why);
+                    let why = notice!(
+                        "presenter.lecture-updated"(name),
+                        "the lecture `{name}` also has a new revision, because it uses a changed scenario"
+                    );
+                    applied.warning_kinds.insert(applied.warnings.len(), why.kind);
+                    applied.warnings.push(why.text);
                 }
             }
         }
 
         if !changed.is_empty() && next.size() > MAX_HISTORY_BYTES {
-            let max_megabytes = MAX_HISTORY_BYTES / MB;
-            return Err(format!(
-                "the stored revisions would exceed the limit of {max_megabytes} MB: remove a definition with `steer`"
+            return Err(notice!(
+                "presenter.too-many-revisions"(limit = MAX_HISTORY_BYTES / MB),
+                "the stored revisions would exceed the limit of {limit} MB: remove a definition with `steer`"
             ));
         }
         Ok((next, applied))
@@ -173,13 +177,16 @@ impl Definitions {
         &self,
         files: &'a [File],
         warnings: &mut Vec<String>,
-    ) -> Result<Vec<(String, &'a File, Parsed)>, String> {
+    ) -> Result<Vec<(String, &'a File, Parsed)>, Notice> {
         check_sizes(files)?;
         let mut parsed_files = Vec::new();
         for file in files {
             let name = name_of(&file.name).ok_or_else(|| {
-                let expected = format!("up to {MAX_NAME} letters, digits, `_`, `-` or spaces before `.toml`");
-                format!("invalid file name `{}`: expected {expected}", excerpt(&file.name))
+                notice!(
+                    "presenter.invalid-file-name"(file = excerpt(&file.name).to_string(), limit = MAX_NAME),
+                    "invalid file name `{file}`: expected up to {limit} letters, digits, `_`, `-` or spaces before \
+                     `.toml`"
+                )
             })?;
             // This comes first, because it refuses a run that is too long for the comparison below.
             let mut file_warnings = Vec::new();
@@ -209,7 +216,7 @@ impl Definitions {
     }
 
     /// Reads an existing lecture again, so that it picks up the latest revisions of its scenarios.
-    fn refreshed_lecture(&self, name: &str, latest: &Revision, warnings: &mut Vec<String>) -> Result<Revision, String> {
+    fn refreshed_lecture(&self, name: &str, latest: &Revision, warnings: &mut Vec<String>) -> Result<Revision, Notice> {
         let file = File { name: format!("the lecture `{name}`"), text: latest.text.clone() };
         // The user saw the warnings about the file itself when it was applied. Only those about its scenes can be new.
         let mut parsed = file.parse_without_playing(latest.default_format())?;
@@ -231,16 +238,20 @@ impl Definitions {
 
     /// The definitions without this one. A lecture that names it could get no further revision, or would get one with
     /// the shipped scenario of that name, so it has to go first.
-    pub(crate) fn without(&self, typed: &str) -> Result<Definitions, String> {
+    pub(crate) fn without(&self, typed: &str) -> Result<Definitions, Notice> {
         let (Source { name, revision, .. }, found) = self.find(typed, None)?;
         if revision.is_none() {
-            return Err(format!("cannot remove `{name}`: it is built in, and only applied definitions can be removed"));
+            return Err(notice!(
+                "presenter.built-in-stays"(name),
+                "cannot remove `{name}`: it is built in, and only applied definitions can be removed"
+            ));
         }
 
         let removed = [Story::Named(name.clone())];
         let names_it = |latest: &Arc<Revision>| found.kind == Kind::Scenario && latest.is_lecture_with_any(&removed);
         if let Some((lecture, _)) = self.0.iter().find(|(_, revisions)| revisions.last().is_some_and(names_it)) {
-            return Err(format!(
+            return Err(notice!(
+                "presenter.still-used"(lecture, name),
                 "the lecture `{lecture}` uses `{name}`: remove that lecture first, or apply it again without this part"
             ));
         }
@@ -286,7 +297,7 @@ impl Definitions {
         self.revision_of(&file, file.parse_without_playing(default_format).ok()?, &mut Vec::new()).ok()
     }
 
-    fn revision_of(&self, file: &File, parsed: Parsed, warnings: &mut Vec<String>) -> Result<Revision, String> {
+    fn revision_of(&self, file: &File, parsed: Parsed, warnings: &mut Vec<String>) -> Result<Revision, Notice> {
         let (kind, program) = match parsed.content {
             Content::Scenario(scenario) => {
                 let part = Part { title: scenario.title.clone(), text: canonical(&scenario), ..Part::default() };
@@ -300,10 +311,9 @@ impl Definitions {
             }
         };
         if program.size() > MAX_BYTES {
-            return Err(format!(
-                "{} is too large: the limit is {} MB, including its scripts",
-                file.name,
-                MAX_BYTES / MB
+            return Err(notice!(
+                "presenter.lecture-too-large"(file = file.name, limit = MAX_BYTES / MB),
+                "{file} is too large: the limit is {limit} MB, including its scripts"
             ));
         }
         let default_format = Some(parsed.default_format);
@@ -373,7 +383,7 @@ impl Definitions {
     ///
     /// The latest revision has the shipped stories of this version. An earlier one stays as it was stored,
     /// since the scenarios that it names may have changed.
-    pub(crate) fn program(&self, name: &str, revision: Option<u64>) -> Result<Program, String> {
+    pub(crate) fn program(&self, name: &str, revision: Option<u64>) -> Result<Program, Notice> {
         let (source, stored) = self.find(name, revision)?;
         let latest = self.0.get(&source.name).map(|revisions| revisions.len() as u64);
         let today = if source.revision == latest { self.reread(&source.name) } else { None };
@@ -383,36 +393,40 @@ impl Definitions {
     }
 
     /// The latest revision of an applied definition, or else a shipped one.
-    pub(crate) fn source(&self, name: &str) -> Result<Source, String> {
+    pub(crate) fn source(&self, name: &str) -> Result<Source, Notice> {
         Ok(self.find(name, None)?.0)
     }
 
     /// The file of a revision, as it was applied.
-    pub(crate) fn text(&self, name: &str, revision: Option<u64>) -> Result<String, String> {
+    pub(crate) fn text(&self, name: &str, revision: Option<u64>) -> Result<String, Notice> {
         Ok(self.find(name, revision)?.1.text.clone())
     }
 
-    fn find(&self, typed: &str, revision: Option<u64>) -> Result<(Source, Arc<Revision>), String> {
+    fn find(&self, typed: &str, revision: Option<u64>) -> Result<(Source, Arc<Revision>), Notice> {
         let name = name_of(typed).unwrap_or_default();
         let (revision, found) = match (self.0.get(&name), shipped_files().find(|(known, _)| *known == name)) {
             (Some(revisions), _) => {
                 let mut numbered = (1..).zip(revisions);
                 let number = revision.unwrap_or(revisions.len() as u64);
-                let (_, found) = numbered
-                    .find(|(each, _)| *each == number)
-                    .ok_or_else(|| format!("`{name}` has no revision {number}: expected 1 to {}", revisions.len()))?;
+                let (_, found) = numbered.find(|(each, _)| *each == number).ok_or_else(|| {
+                    notice!(
+                        "presenter.no-revision"(name, number, latest = revisions.len()),
+                        "`{name}` has no revision {number}: expected 1 to {latest}"
+                    )
+                })?;
                 (Some(number), found.clone())
             }
             (None, Some(_)) if revision.is_some() => {
-                return Err(format!("`{name}` is built in, so it has no revisions"));
+                return Err(notice!("presenter.no-revisions"(name), "`{name}` is built in, so it has no revisions"));
             }
             (None, Some((_, text))) => (None, Arc::new(shipped_revision(&name, text)?)),
             (None, None) => {
                 let names = self.0.keys().map(String::as_str).chain(shipped_files().map(|(name, _)| name));
                 let similar = did_you_mean(typed, names);
-                let typed = excerpt(typed);
-                return Err(format!(
-                    "unknown scenario or lecture `{typed}`: apply it first, or use a built-in one{similar}"
+                return Err(notice!(
+                    "presenter.unknown-definition"(name = excerpt(typed).to_string()),
+                    "unknown scenario or lecture `{name}`: apply it first, or use a built-in one{}",
+                    similar
                 ));
             }
         };
@@ -454,7 +468,7 @@ fn shipped_files<'a>() -> impl Iterator<Item = (&'a str, &'a str)> {
 }
 
 /// A shipped lecture has the shipped scenarios, whatever was applied.
-fn shipped_revision(name: &str, text: &str) -> Result<Revision, String> {
+fn shipped_revision(name: &str, text: &str) -> Result<Revision, Notice> {
     let file = File { name: name.to_string(), text: text.to_string() };
     let parsed = file.parse_without_playing(FORMAT)?;
     let is_story = matches!(&parsed.content, Content::Scenario(scenario) if has_scenes(scenario));
@@ -488,37 +502,40 @@ fn name_of(path: &str) -> Option<String> {
     (name.chars().count() <= MAX_NAME && name.contains(char::is_alphanumeric)).then_some(name)
 }
 
-fn check_sizes(files: &[File]) -> Result<(), String> {
+fn check_sizes(files: &[File]) -> Result<(), Notice> {
     if let Some(file) = files.iter().find(|file| file.text.len() > MAX_BYTES) {
-        return Err(format!("{} is too large for a room: the limit is {} MB", excerpt(&file.name), MAX_BYTES / MB));
+        return Err(notice!(
+            "presenter.file-too-large"(file = excerpt(&file.name).to_string(), limit = MAX_BYTES / MB),
+            "{file} is too large for a room: the limit is {limit} MB"
+        ));
     }
     if files.iter().map(|file| file.name.len() + file.text.len()).sum::<usize>() > MAX_APPLY_BYTES {
-        return Err(format!(
-            "these files exceed the limit of {} MB in total: apply fewer at once",
-            MAX_APPLY_BYTES / MB
+        return Err(notice!(
+            "presenter.files-too-large"(limit = MAX_APPLY_BYTES / MB),
+            "these files exceed the limit of {limit} MB in total: apply fewer at once"
         ));
     }
     Ok(())
 }
 
 impl File {
-    fn parse(&self, default_format: u64, warnings: &mut Vec<String>) -> Result<Parsed, String> {
+    fn parse(&self, default_format: u64, warnings: &mut Vec<String>) -> Result<Parsed, Notice> {
         let content = self.content(|name, text| read_scenario(name, text, default_format, warnings))?;
         Ok(Parsed { content, default_format })
     }
 
     /// For a file that is shipped or was applied before, and so needs neither warnings nor a check of its length.
-    fn parse_without_playing(&self, default_format: u64) -> Result<Parsed, String> {
+    fn parse_without_playing(&self, default_format: u64) -> Result<Parsed, Notice> {
         let content = self.content(|name, text| {
             let (candidates, _) =
                 Scenario::read_candidates_as_of(text, default_format).map_err(|error| error.in_file(name))?;
-            Scenario::choose(candidates).map_err(|why| format!("{name}: {why}"))
+            Ok(Scenario::choose(candidates).map_err(|why| format!("{name}: {why}"))?)
         })?;
         Ok(Parsed { content, default_format })
     }
 
     /// `read` gets each scenario in this file, after the name that its errors should have.
-    fn content(&self, mut read: impl FnMut(&str, &str) -> Result<Scenario, String>) -> Result<Content, String> {
+    fn content(&self, mut read: impl FnMut(&str, &str) -> Result<Scenario, Notice>) -> Result<Content, Notice> {
         if !Scenario::is_lecture(&self.text) {
             return Ok(Content::Scenario(read(&self.name, &self.text)?.into()));
         }
@@ -526,7 +543,8 @@ impl File {
         for (part, number) in lecture.parts.iter_mut().zip(1..) {
             if let Story::Text(text) = &mut part.story {
                 let scenario = read(&format!("{}, text of part {number}", self.name), text);
-                *text = scenario.map_err(|why| why + lecture::advice_for_prose(text))?.to_string();
+                let with_advice = |why: Notice| Notice { text: why.text + lecture::advice_for_prose(text), ..why };
+                *text = scenario.map_err(with_advice)?.to_string();
             }
         }
         Ok(Content::Lecture(lecture))
@@ -557,7 +575,7 @@ pub(crate) fn lecture_warnings(name: &str, text: &str) -> Vec<String> {
 
 /// Reads a scenario as `run` does, and plays it once. A script that fails is valid, and may be what the lecture is
 /// about.
-fn read_scenario(name: &str, text: &str, default_format: u64, warnings: &mut Vec<String>) -> Result<Scenario, String> {
+fn read_scenario(name: &str, text: &str, default_format: u64, warnings: &mut Vec<String>) -> Result<Scenario, Notice> {
     let (candidates, suspects) =
         Scenario::read_candidates_as_of(text, default_format).map_err(|error| error.in_file(name))?;
     warnings.extend(suspects.iter().map(|warning| warning.in_file(name)));
@@ -566,13 +584,15 @@ fn read_scenario(name: &str, text: &str, default_format: u64, warnings: &mut Vec
         let is_cancelled = run.is_cancelled.clone();
         let verdict = run.play(&mut |cluster| is_cancelled.set(cluster.steps() > MAX_STEPS));
         if is_cancelled.get() {
-            let at = run.cluster().moment().at;
-            return Err(format!("{name} is too long for a room: it reaches the limit of {MAX_STEPS} steps at {at}"));
+            return Err(notice!(
+                "presenter.script-too-long"(file = name.to_string(), limit = MAX_STEPS, at = run.cluster().moment().at),
+                "{file} is too long for a room: it reaches the limit of {limit} steps at {at}"
+            ));
         }
         Ok(verdict.and_then(|()| run.pointers_since(0).missing.map_or(Ok(()), |missing| Err(missing.failure))))
     };
     // Choosing among the formats of an old saved run plays it, too, and almost without a limit.
-    let verdicts = candidates.iter().map(play).collect::<Result<Vec<_>, String>>()?;
+    let verdicts = candidates.iter().map(play).collect::<Result<Vec<_>, Notice>>()?;
     let scenario = Scenario::choose(candidates.clone()).map_err(|why| format!("{name}: {why}"))?;
     if let Some((_, Err(failure))) = candidates.iter().zip(verdicts).find(|(each, _)| **each == scenario) {
         warnings.push(format!("{name} fails when played: {failure}"));

@@ -24,11 +24,11 @@ fn apply(definitions: &mut Definitions, given: &[(&str, &str)]) -> [usize; 3] {
 }
 
 fn refusal(given: &[(&str, &str)]) -> String {
-    Definitions::default().apply(&files(given)).err().expect("a refusal")
+    Definitions::default().apply(&files(given)).err().expect("a refusal").text
 }
 
 /// The program of a file, and the warnings.
-fn read(text: &str) -> Result<(Program, Vec<String>), String> {
+fn read(text: &str) -> Result<(Program, Vec<String>), Notice> {
     let (definitions, applied) = Definitions::default().apply(&files(&[("x.toml", text)]))?;
     Ok((definitions.0["x"][0].program.clone(), applied.warnings))
 }
@@ -73,7 +73,7 @@ fn applying_is_idempotent_and_keeps_the_history() {
             "unknown scenario or lecture `mien`: apply it first, or use a built-in one. Did you mean `mine`?",
         ),
     ] {
-        assert_eq!(definitions.program(name, revision), Err(expected.to_string()));
+        assert_eq!(definitions.program(name, revision).map_err(|why| why.text), Err(expected.to_string()));
     }
 }
 
@@ -106,7 +106,7 @@ fn a_lecture_finds_scenarios_in_the_same_apply_then_applied_then_shipped() {
     assert!(first_part(&definitions, "talk", None).text.contains("Eins."));
     assert!(first_part(&definitions, "talk", Some(1)).text.contains("One."));
     assert_eq!(apply(&mut definitions, &[("talk", TALK)]), [0, 0, 1]);
-    let why = definitions.apply(&files(&[("mine", "[[part]]\nscenario = \"election\"")])).err().unwrap();
+    let why = definitions.apply(&files(&[("mine", "[[part]]\nscenario = \"election\"")])).err().unwrap().text;
     assert!(why.starts_with("the lecture `talk`:3:12: unknown scenario `mine`"), "{why}");
 
     // A lecture can have the name of its scenario.
@@ -155,7 +155,7 @@ fn a_full_history_refuses_only_changes() {
     let revisions = definitions.0.get_mut("x").unwrap();
     revisions.resize(64, revisions[0].clone());
     assert_eq!(apply(&mut definitions, &[("x", "")]), [0, 0, 1]);
-    assert!(definitions.apply(&files(&[("x", STORY)])).err().unwrap().contains("the limit of 64 MB"));
+    assert!(definitions.apply(&files(&[("x", STORY)])).err().unwrap().text.contains("the limit of 64 MB"));
 }
 
 #[test]
@@ -428,7 +428,7 @@ fn the_room_server_reads_a_lecture_as_the_page_does() {
     for case in table["cases"].as_array().unwrap() {
         let result = read(&case["text"].as_str().unwrap().replace("STORY", table["story"].as_str().unwrap()));
         if let Some(error) = case["error"].as_str() {
-            assert!(result.as_ref().is_err_and(|why| why.contains(error)), "{case}\n{result:?}");
+            assert!(result.as_ref().is_err_and(|why| why.text.contains(error)), "{case}\n{result:?}");
             continue;
         }
         let (program, warnings) = result.unwrap_or_else(|why| panic!("{case}\n{why}"));
@@ -462,7 +462,7 @@ fn a_definition_is_removed_with_its_revisions_once_no_lecture_names_it() {
     let files = [file("election", "num_nodes = 3"), file("talk", "[[part]]\nscenario = \"election\"")];
     let (first, _) = Definitions::default().apply(&files).expect("two files");
     let (both, _) = first.apply(&[file("election", "num_nodes = 4")]).expect("a second revision");
-    let refusal = |name| both.without(name).err().expect("a refusal");
+    let refusal = |name| both.without(name).err().expect("a refusal").text;
     assert!(refusal("election").starts_with("the lecture `talk` uses `election`: remove that lecture first"));
     assert!(
         refusal("split_vote").contains("is built in") && refusal("tolk").contains("unknown scenario or lecture `tolk`")

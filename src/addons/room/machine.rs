@@ -14,6 +14,7 @@ use serde_json::{Value, json};
 
 use super::definitions::{Part, Program};
 use super::left_runs::{CLASS_NAME, clients_of_parts, part_name};
+use super::notice::{Notice, notice};
 use super::picture::Picture;
 use super::poll::Polls;
 use super::results::Reader;
@@ -125,7 +126,7 @@ impl Room {
         let mut room =
             Room::restore(&SavedRoom { code, name, program, part: -1, admits: true, ..SavedRoom::default() })?;
         if room.scenarios.is_empty() {
-            room.show_class()?;
+            room.show_class().map_err(|why| why.text)?;
         }
         Ok(room)
     }
@@ -205,7 +206,7 @@ impl Room {
     }
 
     /// Carries out a command, if its sender may give it. After an error the room is as before.
-    pub(crate) fn command(&mut self, sender: Sender<'_>, command: Command) -> Result<Value, String> {
+    pub(crate) fn command(&mut self, sender: Sender<'_>, command: Command) -> Result<Value, Notice> {
         let mut result = Value::Null;
         match (sender, command) {
             (Sender::Presenter, Command::Runs) => return Ok(json!(self.runs())),
@@ -216,27 +217,29 @@ impl Room {
             (Sender::Presenter, Command::Messages { run, client, request }) => {
                 return Ok(json!(self.messages(run.as_deref(), &client, request)?));
             }
-            _ if self.is_stopped() => return Err("this room has ended".to_string()),
+            _ if self.is_stopped() => return Err(notice!("room.ended"(), "this room has ended")),
             (Sender::Presenter, command) => result = json!(self.steer(command)?),
             (Sender::Participant(token), command) => self.participant_command(token, command)?,
             (Sender::Screen, _) => {
-                return Err("this screen is view-only: commands require the presenter key".to_string());
+                return Err(Notice::untranslated("this screen is view-only: commands require the presenter key"));
             }
         }
         self.saved.version += 1;
         Ok(result)
     }
 
-    fn participant_command(&mut self, token: &str, command: Command) -> Result<(), String> {
+    fn participant_command(&mut self, token: &str, command: Command) -> Result<(), Notice> {
         if !self.saved.participants.iter().any(|known| known == token) {
-            return Err("you have not joined this room".to_string());
+            return Err(notice!("room.not-joined"(), "you have not joined this room"));
         }
         match command {
             Command::Answer { poll, choices } => self.saved.polls.answer(token, poll, choices),
             Command::Write { key, value } => {
                 let class = match &self.class {
                     Some(class) if self.saved.takes_writes => class,
-                    _ => return Err("the presenter has not opened the cluster for writes".to_string()),
+                    _ => {
+                        return Err(notice!("room.no-writes"(), "the presenter has not opened the cluster for writes"));
+                    }
                 };
                 class.check_limits(self.saved.writes.queued() + 1)?;
                 self.saved.writes.add(token, key, value, self.saved.free_text)
@@ -245,12 +248,12 @@ impl Room {
                 self.teams()?.decide(token, round, yes)?;
                 self.resolve_if_complete()
             }
-            _ => Err("only the presenter can do this".to_string()),
+            _ => Err(Notice::untranslated("only the presenter can do this")),
         }
     }
 
     /// Returns a warning if the command is a step that looks like a mistake.
-    fn steer(&mut self, command: Command) -> Result<Option<String>, String> {
+    fn steer(&mut self, command: Command) -> Result<Option<String>, Notice> {
         let mut warning = None;
         match command {
             Command::Next => self.next()?,
@@ -288,13 +291,13 @@ impl Room {
                 saved.teams = None;
                 return Ok(None);
             }
-            _ => return Err("only a participant can do this: join the room with its code".to_string()),
+            _ => return Err(Notice::untranslated("only a participant can do this: join the room with its code")),
         }
         self.saved.state = RoomState::Running;
         Ok(warning)
     }
 
-    fn set_activities(&mut self, writes: Option<bool>, teams: Option<bool>) -> Result<(), String> {
+    fn set_activities(&mut self, writes: Option<bool>, teams: Option<bool>) -> Result<(), Notice> {
         if writes == Some(true) || (teams == Some(true) && self.show().is_none()) {
             self.show_class()?;
         }
@@ -310,8 +313,11 @@ impl Room {
         Ok(())
     }
 
-    fn teams(&mut self) -> Result<&mut Teams, String> {
-        self.saved.teams.as_mut().ok_or_else(|| "the class is not playing in teams right now".to_string())
+    fn teams(&mut self) -> Result<&mut Teams, Notice> {
+        self.saved
+            .teams
+            .as_mut()
+            .ok_or_else(|| notice!("presenter.no-teams"(), "the class is not playing in teams right now"))
     }
 
     /// A saved run for each part that was shown, and for the cluster of the class.

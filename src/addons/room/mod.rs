@@ -45,6 +45,7 @@
 //! | `teams.rs`, `teams/`, `decisions.rs` | seats and rounds; which decisions a round asks; what a node knows and has to decide |
 //! | `requests.rs`, `other_runs.rs`, `left_runs.rs` | the simulated clients and their messages, for `steer`; those of the runs that are not on screen |
 //! | `pushes.rs`, `wire/` | makes the messages; declares them, for both ends |
+//! | `notice.rs` | errors and other texts for people, with the kinds by which pages translate them |
 //! | `server/` | the room server, which the command `master` starts |
 //! | `apply.rs`, `steer/`, `client.rs` | the commands that talk to a room server, and their connection |
 
@@ -54,6 +55,7 @@ mod hidden;
 mod left_runs;
 mod machine;
 mod moves;
+mod notice;
 mod other_runs;
 mod picture;
 mod poll;

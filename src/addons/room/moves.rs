@@ -9,6 +9,7 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::machine::{Room, SavedRoom, SceneStart, Shown};
+use super::notice::{Notice, notice};
 use super::picture::{Picture, Topic};
 use super::poll::Phase;
 use super::requests;
@@ -26,7 +27,9 @@ const READING: Duration = Duration::from_secs(8);
 /// A round waits at least so long for members who have left: a phone may only have lost the network for a moment.
 const RECONNECTING: Duration = Duration::from_secs(20);
 
-const NO_CLUSTER: &str = "no cluster is on screen: open a part, or the cluster of the class";
+fn no_cluster() -> Notice {
+    notice!("presenter.no-cluster"(), "no cluster is on screen: open a part, or the cluster of the class")
+}
 
 impl Room {
     /// How long after the start of the scene on screen [`Room::tick`] is due, or `None` if the room is waiting for a
@@ -94,8 +97,8 @@ impl Room {
         if self.saved.is_class { self.class.as_mut() } else { self.lecture.as_mut() }
     }
 
-    pub(super) fn on_screen(&self) -> Result<&Picture, String> {
-        self.picture.as_ref().ok_or_else(|| NO_CLUSTER.to_string())
+    pub(super) fn on_screen(&self) -> Result<&Picture, Notice> {
+        self.picture.as_ref().ok_or_else(no_cluster)
     }
 
     /// Whether the screens show the scene up to its end. The outcome of a round covers the sentence of a script.
@@ -141,23 +144,23 @@ impl Room {
         questions
     }
 
-    pub(super) fn ask(&mut self) -> Result<(), String> {
+    pub(super) fn ask(&mut self) -> Result<(), Notice> {
         match (self.question().cloned(), self.saved.polls.phase()) {
             (Some(question), None | Some(Phase::Revealed)) => {
                 let title = self.part().map(|part| self.saved.program.parts[part].title.clone()).unwrap_or_default();
                 self.saved.polls.open(self.saved.shown.id, &title, question)
             }
-            (None, None) => Err("this scene has no question".to_string()),
+            (None, None) => Err(notice!("presenter.no-question"(), "this scene has no question")),
             _ => self.next(),
         }
     }
 
-    pub(super) fn pass(&mut self) -> Result<(), String> {
+    pub(super) fn pass(&mut self) -> Result<(), Notice> {
         self.saved.polls.dismiss();
         self.play()
     }
 
-    pub(super) fn next(&mut self) -> Result<(), String> {
+    pub(super) fn next(&mut self) -> Result<(), Notice> {
         let Some(poll) = &mut self.saved.polls.current else { return self.play() };
         let goes_on = match poll.phase {
             Phase::Open => {
@@ -178,7 +181,7 @@ impl Room {
     }
 
     /// Resolves a round, or shows what comes next.
-    fn play(&mut self) -> Result<(), String> {
+    fn play(&mut self) -> Result<(), Notice> {
         let shown = self.saved.shown.to;
         if let Some(end) = self.saved.teams.as_mut().and_then(Teams::resolve) {
             self.show_mut().into_iter().for_each(|show| show.extend(end));
@@ -190,7 +193,7 @@ impl Room {
         let Some(show) = self.show().filter(|show| !show.is_over()) else {
             let is_end = self.saved.part >= self.scenarios.len().cast_signed();
             return if is_end {
-                Err("this is the end".to_string())
+                Err(notice!("presenter.at-end"(), "this is the end"))
             } else {
                 self.open(self.saved.part + 1, 1, SceneStart::Moving)
             };
@@ -200,7 +203,7 @@ impl Room {
         }
         let requests = self.saved.writes.send(&self.free_clients());
         let is_batch = self.saved.is_class && self.saved.writes.has_sent();
-        let show = self.show_mut().ok_or(NO_CLUSTER)?;
+        let show = self.show_mut().ok_or_else(no_cluster)?;
         if is_batch {
             show.next_batch(requests);
         } else {
@@ -210,11 +213,11 @@ impl Room {
         self.present_until_decision(from)
     }
 
-    pub(super) fn resolve_if_complete(&mut self) -> Result<(), String> {
+    pub(super) fn resolve_if_complete(&mut self) -> Result<(), Notice> {
         if self.saved.teams.as_ref().is_some_and(Teams::is_complete) { self.play() } else { Ok(()) }
     }
 
-    pub(super) fn back(&mut self) -> Result<(), String> {
+    pub(super) fn back(&mut self) -> Result<(), Notice> {
         if self.saved.polls.take_back()? {
             return Ok(());
         }
@@ -222,14 +225,16 @@ impl Room {
             return self.present_scene(SceneStart::Finished);
         }
         match self.show() {
-            _ if self.saved.is_class => Err("the cluster of the class has nothing more to undo".to_string()),
+            _ if self.saved.is_class => {
+                Err(notice!("presenter.nothing-to-undo"(), "the cluster of the class has nothing more to undo"))
+            }
             Some(show) if show.is_changed() => self.return_to_lecture(),
             Some(show) if show.scripted() > 1 => self.open(self.saved.part, show.scripted() - 1, SceneStart::Finished),
             _ => self.open((self.saved.part - 1).max(-1), usize::MAX, SceneStart::Finished),
         }
     }
 
-    pub(super) fn return_to_lecture(&mut self) -> Result<(), String> {
+    pub(super) fn return_to_lecture(&mut self) -> Result<(), Notice> {
         if !self.can_return() {
             return Ok(());
         }
@@ -255,10 +260,11 @@ impl Room {
     }
 
     /// Goes to a scene of a part. `part` is -1 for the title page, and the number of parts for the end.
-    pub(super) fn open(&mut self, part: isize, scene: usize, scene_start: SceneStart) -> Result<(), String> {
+    pub(super) fn open(&mut self, part: isize, scene: usize, scene_start: SceneStart) -> Result<(), Notice> {
         let end = self.scenarios.len().cast_signed();
         if !(-1..=end).contains(&part) {
-            return Err(format!(
+            return Err(notice!(
+                "presenter.no-part"(part = part.to_string(), end = self.scenarios.len()),
                 "there is no part {part}: expected a number from -1 (the title page) to {end} (the end)"
             ));
         }
@@ -285,7 +291,7 @@ impl Room {
         self.present_scene(scene_start)
     }
 
-    pub(super) fn show_class(&mut self) -> Result<(), String> {
+    pub(super) fn show_class(&mut self) -> Result<(), Notice> {
         if self.saved.is_class {
             return Ok(());
         }
@@ -297,13 +303,16 @@ impl Room {
         self.present_scene(SceneStart::Finished)
     }
 
-    pub(super) fn inject(&mut self, text: &str) -> Result<(), String> {
+    pub(super) fn inject(&mut self, text: &str) -> Result<(), Notice> {
         if text.len() > MAX_STEP_BYTES {
-            return Err(format!("this step is too long ({} bytes): the limit is {MAX_STEP_BYTES} bytes", text.len()));
+            return Err(notice!(
+                "presenter.step-too-long"(bytes = text.len(), limit = MAX_STEP_BYTES),
+                "this step is too long ({bytes} bytes): the limit is {limit} bytes"
+            ));
         }
         let shown = self.saved.shown.to;
         let answered = self.answered_in_lecture();
-        let step = self.show_mut().ok_or(NO_CLUSTER)?.inject(text, shown)?;
+        let step = self.show_mut().ok_or_else(no_cluster)?.inject(text, shown)?;
         self.saved.polls.answered_before_detour = answered;
         let steps = &mut self.saved.steps;
         steps.push((steps.last().map_or(1, |(number, _)| number + 1), step));
@@ -318,7 +327,7 @@ impl Room {
     }
 
     /// Shows the scene that the presenter has jumped to.
-    fn present_scene(&mut self, scene_start: SceneStart) -> Result<(), String> {
+    fn present_scene(&mut self, scene_start: SceneStart) -> Result<(), Notice> {
         self.interrupt();
         let (from, to) = self.show().map_or((0, 0), |show| (show.scene().from, show.scene().to));
         match scene_start {
@@ -329,7 +338,7 @@ impl Room {
 
     /// Shows the scene from a step on, up to its end or until a team has to decide. Nobody has to in the scene that
     /// answers a poll, whose reasons are on all screens.
-    fn present_until_decision(&mut self, from: u64) -> Result<(), String> {
+    fn present_until_decision(&mut self, from: u64) -> Result<(), Notice> {
         self.saved.teams.iter_mut().for_each(Teams::cancel);
         // `self.show()` would borrow all of `self`, but the teams are changed below.
         let show = if self.saved.is_class { &self.class } else { &self.lecture };
@@ -346,7 +355,7 @@ impl Room {
     }
 
     /// Puts the steps after `from` and up to `to` on screen, as a new picture.
-    fn present(&mut self, from: u64, to: u64, scene_start: SceneStart) -> Result<(), String> {
+    fn present(&mut self, from: u64, to: u64, scene_start: SceneStart) -> Result<(), Notice> {
         let has_round = self.saved.teams.as_ref().is_some_and(|teams| teams.round().is_some());
         let is_finished = scene_start == SceneStart::Finished;
         self.saved.shown = Shown { id: self.saved.shown.id + 1, from, to, is_finished, has_round };

@@ -3,6 +3,7 @@
 
 use super::left_runs::{CLASS_NAME, part_name, replay};
 use super::machine::Room;
+use super::notice::Notice;
 use super::requests;
 use super::show::CLASS_TITLE;
 use super::wire::{RequestMessage, RunSummary};
@@ -48,7 +49,7 @@ impl Room {
         run: Option<&str>,
         client: &str,
         request: u64,
-    ) -> Result<Vec<RequestMessage>, String> {
+    ) -> Result<Vec<RequestMessage>, Notice> {
         let find = |cluster: &Playground| requests::messages(cluster, client, request);
         let Some(name) = run else { return find(&self.on_screen()?.cluster) };
         let is_current_part = self.part().is_some_and(|part| part_name(part) == name);

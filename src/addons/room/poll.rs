@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::notice::{Notice, notice};
 use super::picture::without_nulls;
 use super::results::{Reader, Results, cell, quoted};
 pub(super) use super::wire::PollPhase as Phase;
@@ -17,7 +18,6 @@ use super::wire::{self, Vote};
 
 /// The counts of all polls are a part of the file that each command saves, so their number needs a bound.
 const MAX_POLLS: usize = 500;
-const SECOND_VOTE_STAYS: &str = "the first vote cannot be reopened: go forward, or press N to leave this question";
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Poll {
@@ -160,23 +160,31 @@ impl Poll {
 }
 
 impl Polls {
-    pub(super) fn open(&mut self, scene: u64, part: &str, graded: Value) -> Result<(), String> {
+    pub(super) fn open(&mut self, scene: u64, part: &str, graded: Value) -> Result<(), Notice> {
         let part = part.to_string();
         let answers = BTreeMap::new();
         self.start(Poll { id: 0, phase: Phase::Open, scene, part, graded, answers, first: None })
     }
 
     /// Everybody votes afresh, so an answer that nobody repeats does not count twice.
-    pub(super) fn vote_again(&mut self) -> Result<(), String> {
+    pub(super) fn vote_again(&mut self) -> Result<(), Notice> {
         let poll = self.current.as_ref().filter(|poll| poll.phase != Phase::Revealed && poll.first.is_none());
-        let poll = poll.ok_or("a second vote is possible only after the first vote and before the answer is shown")?;
+        let poll = poll.ok_or_else(|| {
+            notice!(
+                "presenter.no-second-vote"(),
+                "a second vote is possible only after the first vote and before the answer is shown"
+            )
+        })?;
         self.start(Poll { phase: Phase::Open, answers: BTreeMap::new(), first: Some(poll.vote()), ..poll.clone() })
     }
 
     /// Gives a poll its ID, and puts it on the screens.
-    fn start(&mut self, poll: Poll) -> Result<(), String> {
+    fn start(&mut self, poll: Poll) -> Result<(), Notice> {
         if self.count >= MAX_POLLS {
-            return Err(format!("this room has reached the limit of {MAX_POLLS} polls: start a new room"));
+            return Err(notice!(
+                "presenter.too-many-polls"(limit = MAX_POLLS),
+                "this room has reached the limit of {limit} polls: start a new room"
+            ));
         }
         self.dismiss();
         self.count += 1;
@@ -224,21 +232,26 @@ impl Polls {
     }
 
     /// Takes a poll back by one phase, and dismisses one that has none to go back to. Returns whether there was a poll.
-    pub(super) fn take_back(&mut self) -> Result<bool, String> {
+    pub(super) fn take_back(&mut self) -> Result<bool, Notice> {
         let Some(poll) = &mut self.current else { return Ok(false) };
         match poll.phase {
             Phase::Revealed if poll.is_now() => poll.phase = Phase::Closed,
             Phase::Closed => poll.phase = Phase::Open,
             // One stray press would cost the comparison.
-            Phase::Open if poll.first.is_some() => return Err(SECOND_VOTE_STAYS.to_string()),
+            Phase::Open if poll.first.is_some() => {
+                return Err(notice!(
+                    "presenter.first-vote-stays"(),
+                    "the first vote cannot be reopened: go forward, or press N to leave this question"
+                ));
+            }
             _ => self.dismiss(),
         }
         Ok(true)
     }
 
-    pub(super) fn answer(&mut self, token: &str, id: u64, choices: Option<Vec<String>>) -> Result<(), String> {
+    pub(super) fn answer(&mut self, token: &str, id: u64, choices: Option<Vec<String>>) -> Result<(), Notice> {
         let poll = self.current.as_mut().filter(|poll| poll.id == id && poll.phase == Phase::Open);
-        let poll = poll.ok_or("this question is closed")?;
+        let poll = poll.ok_or_else(|| notice!("room.poll-closed"(), "this question is closed"))?;
         let Some(choices) = choices else {
             poll.answers.remove(token);
             return Ok(());
@@ -247,10 +260,12 @@ impl Polls {
         let known = question.choices.iter().map(|choice| choice.id.clone());
         let chosen: Vec<String> = known.filter(|id| choices.contains(id)).collect();
         if chosen.len() != choices.len() {
-            return Err("invalid answer: expected only choices of this question, each at most once".to_string());
+            return Err(Notice::untranslated(
+                "invalid answer: expected only choices of this question, each at most once",
+            ));
         }
         if question.takes_one() && chosen.len() != 1 {
-            return Err("invalid answer: expected exactly one of this question's choices".to_string());
+            return Err(Notice::untranslated("invalid answer: expected exactly one of this question's choices"));
         }
         poll.answers.insert(token.to_string(), chosen);
         Ok(())

@@ -6,13 +6,15 @@
 
 use super::definitions::Program;
 use super::machine::{Room, SavedRoom};
+use super::notice::{Notice, notice};
 use super::picture::without_nulls;
 use super::poll::Poll;
 use super::requests;
 use super::show::{PlayedScene, Show, count_scenes, outline};
 use super::teams::Teams;
-use super::wire::{self, InjectedStep, NodeSummary, Notes, Place, Push, RoomSummary, Tally, You};
+use super::wire::{self, InjectedStep, NodeSummary, Notes, Place, Push, RoomSummary, Tally, TextKind, You};
 use super::writes;
+use crate::check::ViolationKind;
 use crate::playground;
 use crate::playground::view::{NodeCard, View, ViolationCard};
 use crate::scenario::TimedPointer;
@@ -82,6 +84,15 @@ impl Room {
         is_news.then(|| self.view()?.violation).flatten()
     }
 
+    /// The guarantee that [`Room::failure`] names.
+    fn broken(&self) -> Option<&'static str> {
+        self.failure().and(self.violation()).map(|first| first.invariant)
+    }
+
+    fn violation_kind(&self, invariant: &str) -> Option<ViolationKind> {
+        self.picture.as_ref()?.cluster.violation_kind(invariant).cloned()
+    }
+
     fn failure(&self) -> Option<String> {
         self.violation()
             .map(|first| format!("{} is broken: {}", first.invariant, first.text))
@@ -107,7 +118,7 @@ impl Room {
         let saved = &self.saved;
         let number = |show: &Show| if saved.is_class { show.scene().number } else { show.scripted() };
         let part_on_screen = if saved.is_class { None } else { self.part() };
-        let broken = self.violation().map(|first| first.invariant);
+        let broken = self.broken();
         wire::Room {
             code: saved.code.clone(),
             name: saved.name.clone(),
@@ -128,7 +139,7 @@ impl Room {
             steps: self.steps(),
             failure: self.failure(),
             broken,
-            violation: broken.and_then(|name| self.picture.as_ref()?.cluster.violation_kind(name).cloned()),
+            violation: broken.and_then(|invariant| self.violation_kind(invariant)),
             plays: saved.plays,
             writes: saved.takes_writes,
             free_text: saved.free_text,
@@ -179,18 +190,27 @@ impl Room {
         !self.saved.teams.as_ref().is_some_and(|teams| teams.plays(token))
     }
 
+    fn place_notice(&self) -> Notice {
+        let part = self.part().map_or(0, |index| index + 1);
+        let parts = self.saved.program.parts.len();
+        match (self.place(), self.show()) {
+            (Place::Part, Some(show)) => notice!(
+                "presenter.place.scene"(part, parts, scene = show.scripted()),
+                "part {part} of {parts}, scene {scene}"
+            ),
+            (Place::Part, None) => notice!("presenter.place.slide"(part, parts), "part {part} of {parts}, a slide"),
+            (Place::Class, _) => notice!("presenter.place.class"(), "cluster of the class"),
+            (Place::Title, _) => notice!("presenter.place.title"(), "title page"),
+            (Place::End, _) => notice!("presenter.place.end"(), "end"),
+        }
+    }
+
     /// What the overview shows of this room.
     pub(crate) fn room_summary(&self) -> RoomSummary {
-        let SavedRoom { code, name, program, state, part, .. } = &self.saved;
-        let place = match (self.place(), self.show()) {
-            (Place::Part, Some(show)) => {
-                format!("part {} of {}, scene {}", part + 1, program.parts.len(), show.scripted())
-            }
-            (Place::Part, None) => format!("part {} of {}, a slide", part + 1, program.parts.len()),
-            (Place::Class, _) => "cluster of the class".to_string(),
-            (Place::Title, _) => "title page".to_string(),
-            _ => "end".to_string(),
-        };
+        let SavedRoom { code, name, program, state, .. } = &self.saved;
+        let place = self.place_notice();
+        let broken = self.broken();
+        let violation = broken.and_then(|invariant| self.violation_kind(invariant));
         let node = |NodeCard { id, up, paused, node, .. }: &NodeCard| NodeSummary {
             id: id.to_string(),
             role: match (up, paused) {
@@ -211,10 +231,13 @@ impl Room {
             title: program.title.clone(),
             definition: program.source.clone(),
             joined: self.online.len(),
-            place,
+            place: place.text,
+            place_kind: Some(place.kind),
             sentence: title_of_slide.or_else(|| self.sentence()),
             epoch: self.epoch().map(String::from),
             failure: self.failure(),
+            broken: broken.map(String::from),
+            violation: violation.map(|found| TextKind::new(found.kind, &found.values)),
             now: view.as_ref().map_or(0, |view| view.now.0),
             nodes: view.iter().flat_map(|view| &view.nodes).map(node).collect(),
             steps: self.steps(),

@@ -3,7 +3,8 @@
 //! The summaries go out with every overview, so they are small. The messages of one request need a replay, and are
 //! found only when a presenter selects it.
 
-use super::wire::{ClientSummary, RequestMessage, RequestSummary};
+use super::notice::{Notice, notice};
+use super::wire::{ClientSummary, MessageContent, RequestMessage, RequestSummary};
 use crate::check::RequestRow;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
@@ -57,52 +58,87 @@ fn summary(id: ClientId, rows: &[&RequestRow]) -> ClientSummary {
 }
 
 /// The messages of a request, in the order in which they were sent.
-pub(crate) fn messages(run: &Playground, client: &str, request: u64) -> Result<Vec<RequestMessage>, String> {
+pub(crate) fn messages(run: &Playground, client: &str, request: u64) -> Result<Vec<RequestMessage>, Notice> {
     let origin = (client.parse::<ClientId>()?, request);
     let row = run.requests().into_iter().rfind(|row| (row.client, row.seq) == origin);
-    let row = row.ok_or_else(|| format!("{client} has not sent a request {request} in this run"))?;
+    let row = row.ok_or_else(|| {
+        notice!(
+            "presenter.no-request"(client = origin.0, request),
+            "{client} has not sent a request {request} in this run"
+        )
+    })?;
     let end = run.steps().min(row.asked.steps + MAX_STEPS);
     let traced = run.trace_request(origin, row.asked.steps..=end).map_err(|why| why.0)?.messages;
-    let mut messages: Vec<_> = traced.iter().take(MAX_MESSAGES).map(describe).collect();
+    let protocol = &run.settings().protocol;
+    let mut messages: Vec<_> = traced.iter().take(MAX_MESSAGES).map(|message| describe(message, protocol)).collect();
     let is_open = row.ended.is_none_or(|ended| ended.steps > end)
         || traced.iter().any(|message| matches!(message.fate, MessageFate::InFlight | MessageFate::Held));
     let has_too_many_messages = traced.len() > MAX_MESSAGES;
     let continues_past_end = is_open && end < run.steps();
     if has_too_many_messages || continues_past_end {
-        let text =
-            format!("A history ends after {MAX_MESSAGES} messages or {MAX_STEPS} steps, so later ones are missing.");
+        let Notice { text, kind } = notice!(
+            "presenter.history-ends"(messages = MAX_MESSAGES, steps = MAX_STEPS),
+            "A history ends after {messages} messages or {steps} steps, so later ones are missing."
+        );
         let at = messages.last().map_or(0, |last| last.at);
-        messages.push(RequestMessage { at, text, ..RequestMessage::default() });
+        messages.push(RequestMessage { at, text, text_kind: Some(kind), ..RequestMessage::default() });
     }
     Ok(messages)
 }
 
-fn describe(TracedMessage { id, sent, view, fate }: &TracedMessage) -> RequestMessage {
-    let content = match (id.from, id.to) {
-        (Process::Node(_), Process::Node(_)) => {
-            view.facts.iter().map(|fact| format!("{} {}", fact.name, fact.value)).collect::<Vec<_>>().join(", ")
-        }
-        _ => view.label.clone(),
+fn describe(message: &TracedMessage, protocol: &str) -> RequestMessage {
+    let TracedMessage { id, sent, view, fate } = message;
+    let is_between_nodes = matches!((id.from, id.to), (Process::Node(_), Process::Node(_)));
+    let fields = if is_between_nodes { &view.facts[..] } else { &[] };
+    let content = MessageContent {
+        protocol: protocol.to_string(),
+        kind: view.kind.to_string(),
+        is_duplicate: id.copy > 0,
+        label: (!is_between_nodes).then(|| view.label.clone()),
+        fields: fields.iter().map(|fact| (fact.name.to_string(), shortened(fact.value.clone()))).collect(),
     };
-    let mut text = format!("{}{}: {content}", view.kind, if id.copy > 0 { " (duplicate)" } else { "" });
-    if let Some((end, _)) = text.char_indices().nth(MAX_LETTERS) {
-        text.replace_range(end.., "…");
-    }
     let has_arrived = match fate {
         MessageFate::InFlight | MessageFate::Held => None,
         MessageFate::Arrived(_) => Some(true),
         MessageFate::Lost(_) => Some(false),
     };
-    let fate = match fate {
-        MessageFate::InFlight => "on its way".to_string(),
-        MessageFate::Held => format!("waits: {} is paused", id.to),
-        MessageFate::Arrived(at) => format!("arrived after {}", at.since(*sent)),
-        MessageFate::Lost(LossReason::Random) => "lost in the network".to_string(),
-        MessageFate::Lost(LossReason::Cut) => "lost: the link was cut".to_string(),
-        MessageFate::Lost(LossReason::Down) => format!("lost: {} was down", id.to),
-        MessageFate::Lost(LossReason::Manual) => "lost: a step dropped it".to_string(),
-    };
-    RequestMessage { at: sent.0, from: id.from.to_string(), to: id.to.to_string(), text, fate, has_arrived }
+    let fate = fate_of(message);
+    RequestMessage {
+        at: sent.0,
+        from: id.from.to_string(),
+        to: id.to.to_string(),
+        text: text_of(&content),
+        text_kind: None,
+        content: Some(content),
+        fate: fate.text,
+        fate_kind: Some(fate.kind),
+        has_arrived,
+    }
+}
+
+fn text_of(MessageContent { kind, is_duplicate, label, fields, .. }: &MessageContent) -> String {
+    let fields: Vec<_> = fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
+    let details = label.clone().unwrap_or_else(|| fields.join(", "));
+    shortened(format!("{kind}{}: {details}", if *is_duplicate { " (duplicate)" } else { "" }))
+}
+
+fn shortened(mut text: String) -> String {
+    if let Some((end, _)) = text.char_indices().nth(MAX_LETTERS) {
+        text.replace_range(end.., "…");
+    }
+    text
+}
+
+fn fate_of(TracedMessage { id, sent, fate, .. }: &TracedMessage) -> Notice {
+    match fate {
+        MessageFate::InFlight => notice!("presenter.fate.in-flight"(), "on its way"),
+        MessageFate::Held => notice!("presenter.fate.held"(to = id.to), "waits: {to} is paused"),
+        MessageFate::Arrived(at) => notice!("presenter.fate.arrived"(delay = at.since(*sent)), "arrived after {delay}"),
+        MessageFate::Lost(LossReason::Random) => notice!("presenter.fate.lost"(), "lost in the network"),
+        MessageFate::Lost(LossReason::Cut) => notice!("presenter.fate.cut"(), "lost: the link was cut"),
+        MessageFate::Lost(LossReason::Down) => notice!("presenter.fate.down"(to = id.to), "lost: {to} was down"),
+        MessageFate::Lost(LossReason::Manual) => notice!("presenter.fate.dropped"(), "lost: a step dropped it"),
+    }
 }
 
 #[cfg(test)]

@@ -175,7 +175,7 @@ fn an_endless_history_says_where_it_ends_and_an_old_one_is_still_there() {
     let endless = messages(&run, "c2", 1).expect("a history");
     assert_eq!(endless.len(), MAX_MESSAGES + 1);
     assert!(endless[MAX_MESSAGES].text.starts_with("A history ends after 500 messages"));
-    assert_eq!(messages(&run, "c1", 2), Err("c1 has not sent a request 2 in this run".to_string()));
+    assert_eq!(messages(&run, "c1", 2).unwrap_err().text, "c1 has not sent a request 2 in this run");
     assert!(messages(&run, "n1", 1).is_err());
 }
 

@@ -8,6 +8,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::notice::{Notice, notice};
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::timeline::Moment;
@@ -254,11 +255,17 @@ impl Show {
     }
 
     /// Fails if the run is too long, or if so many more injected steps would pass their limit.
-    pub(super) fn check_limits(&self, steps: usize) -> Result<(), String> {
+    pub(super) fn check_limits(&self, steps: usize) -> Result<(), Notice> {
         if self.cluster().steps() >= MAX_STEPS {
-            Err(format!("this run has reached the limit of {MAX_STEPS} events in a room: continue with another run"))
+            Err(notice!(
+                "room.too-many-events"(limit = MAX_STEPS),
+                "this run has reached the limit of {limit} events in a room: continue with another run"
+            ))
         } else if steps > 0 && self.progress.injected + steps > MAX_INJECTED {
-            Err(format!("this run has reached the limit of {MAX_INJECTED} steps and writes: continue with another run"))
+            Err(notice!(
+                "room.too-many-steps"(limit = MAX_INJECTED),
+                "this run has reached the limit of {limit} steps and writes: continue with another run"
+            ))
         } else {
             Ok(())
         }
@@ -336,7 +343,7 @@ impl Show {
 
     /// Plays one event or line. Returns false if nothing will ever happen.
     fn step(&mut self) -> Result<bool, String> {
-        self.check_limits(0)?;
+        self.check_limits(0).map_err(|why| why.text)?;
         let outcome = self.run.step_until(Time::END, &mut |_| ()).map_err(|why| why.to_string())?;
         Ok(outcome != StepOutcome::Nothing)
     }
@@ -402,7 +409,7 @@ impl Show {
 
     /// No screen of a room says that a task is solved, so the consequences do not stop there.
     fn cut_future(&mut self, memory: Memory, extent: Extent) -> Result<story::Scene, String> {
-        self.check_limits(0)?;
+        self.check_limits(0).map_err(|why| why.text)?;
         story::cut_future(&mut self.run, memory, extent, AtGoal::GoOn).map_err(|Refused(why)| why)
     }
 
@@ -427,7 +434,7 @@ impl Show {
     }
 
     /// Applies a step as a scene of its own. It follows the steps on screen, which can end within the scene.
-    pub(super) fn inject(&mut self, text: &str, shown: u64) -> Result<String, String> {
+    pub(super) fn inject(&mut self, text: &str, shown: u64) -> Result<String, Notice> {
         self.check_limits(1)?;
         if shown < self.scene().to {
             // On a copy, so that a refusal leaves the rest of the scene.
@@ -438,6 +445,7 @@ impl Show {
         let from = self.cluster().steps();
         let before = BeforeAction::of(&self.run);
         let step = self.run.perform_by_hand(text)?;
+        let step = step.ok_or_else(|| notice!("presenter.no-such-message"(), "no such message is on its way"))?;
         self.end_script();
         self.progress.is_changed = true;
         self.progress.injected += usize::try_from(self.cluster().steps() - from).unwrap_or(MAX_INJECTED);

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::decisions::{Decided, initial_node_count};
+use super::notice::{Notice, notice};
 use super::wire::{self, Card, Question, RoundOutcome, RoundPhase, Team, TeamTally};
 use crate::playground::Playground;
 use crate::types::NodeId;
@@ -69,12 +70,13 @@ fn node_of(team: usize) -> NodeId {
 }
 
 impl Teams {
-    pub(crate) fn new<'a>(cluster: &Playground, online: impl IntoIterator<Item = &'a str>) -> Result<Teams, String> {
+    pub(crate) fn new<'a>(cluster: &Playground, online: impl IntoIterator<Item = &'a str>) -> Result<Teams, Notice> {
         let mut teams = Teams::default();
         teams.follow(cluster);
         if teams.cards.is_empty() {
             let protocol = &cluster.settings().protocol;
-            return Err(format!(
+            return Err(notice!(
+                "presenter.teams-need-raft"(protocol = protocol.to_string()),
                 "teams can only play Raft, but this run uses {protocol}: open a part that uses Raft first"
             ));
         }
@@ -150,20 +152,26 @@ impl Teams {
     }
 
     /// Replaces an earlier decision of this member.
-    pub(crate) fn decide(&mut self, token: &str, round: u64, yes: bool) -> Result<(), String> {
+    pub(crate) fn decide(&mut self, token: &str, round: u64, yes: bool) -> Result<(), Notice> {
         let team = self.team_of(token);
-        let open = self.round.as_mut().filter(|open| open.is_open && open.id == round).ok_or("this round is over")?;
+        let open = self.round.as_mut().filter(|open| open.is_open && open.id == round);
+        let open = open.ok_or_else(|| notice!("room.round-over"(), "this round is over"))?;
         let decision = open.decisions.iter_mut().find(|decision| Some(decision.team) == team && !decision.is_skipped);
-        decision.ok_or("your team has nothing to decide in this round")?.answers.insert(token.into(), yes);
+        let decision = decision
+            .ok_or_else(|| notice!("room.nothing-to-decide"(), "your team has nothing to decide in this round"))?;
+        decision.answers.insert(token.into(), yes);
         Ok(())
     }
 
-    pub(crate) fn skip(&mut self, node: &str) -> Result<(), String> {
+    pub(crate) fn skip(&mut self, node: &str) -> Result<(), Notice> {
+        let open = self.round.as_mut().filter(|round| round.is_open);
         let open =
-            self.round.as_mut().filter(|round| round.is_open).ok_or("no team is deciding, so none can be skipped")?;
+            open.ok_or_else(|| notice!("presenter.no-round"(), "no team is deciding, so none can be skipped"))?;
         let nodes = open.decisions.iter().map(|decision| decision.node.as_str()).collect::<Vec<_>>().join(", ");
         let decision = open.decisions.iter_mut().find(|decision| decision.node == node);
-        decision.ok_or(format!("this node has nothing to decide: skip one of {nodes}"))?.is_skipped = true;
+        let not_asked =
+            || notice!("presenter.node-not-asked"(nodes), "this node has nothing to decide: skip one of {nodes}");
+        decision.ok_or_else(not_asked)?.is_skipped = true;
         Ok(())
     }
 

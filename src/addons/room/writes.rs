@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use serde::{Deserialize, Serialize};
 
+use super::notice::{Notice, notice};
 use super::wire;
 use crate::kv::{Command, parse_word};
 use crate::playground::Playground;
@@ -65,21 +66,25 @@ impl Writes {
         self.turns.get(token).copied().unwrap_or(0)
     }
 
-    pub(super) fn add(&mut self, token: &str, key: String, value: String, free_text: bool) -> Result<(), String> {
+    pub(super) fn add(&mut self, token: &str, key: String, value: String, free_text: bool) -> Result<(), Notice> {
         for (what, text, list) in [("key", &key, &KEYS[..]), ("value", &value, &VALUES[..])] {
             if !free_text && !list.contains(&text.as_str()) {
-                return Err(format!(
+                return Err(notice!(
+                    "room.no-free-text"(what),
                     "the presenter has not allowed free text: choose the {what} from {}",
                     list.join(", ")
                 ));
             }
             if text.contains(TomlString::hides) {
-                return Err(format!("the {what} contains an invisible character: expected one word"));
+                return Err(notice!(
+                    "room.invisible-character"(what),
+                    "the {what} contains an invisible character: expected one word"
+                ));
             }
             parse_word(what, text)?;
         }
         if self.is_waiting(token) {
-            return Err("your last write is still pending: wait for its response".to_string());
+            return Err(notice!("room.write-pending"(), "your last write is still pending: wait for its response"));
         }
         let place = self.queue.partition_point(|other| self.turns_of(other) <= self.turns_of(token));
         self.latest.insert(token.to_string(), Write { number: 0, key, value, request: None, answer: None });

@@ -19,6 +19,7 @@ import { unzlibSync } from 'fflate';
 import { roomTexts } from './texts/room.js';
 import { withBareClaims } from '../../core/texts/bare-claim.js';
 import { randomId } from '../../core/widgets/random-id.js';
+import { Rejected, serverText } from './server-text.js';
 import { unpackScene } from './unpack-scene.js';
 
 /** @import { Bye, Hello, Notes, Overview, Program, Push, Room } from './protocol.js' */
@@ -39,7 +40,8 @@ const SILENCE = { idle: 15_000, waiting: 2000 };
 const RESPONSE_TIMEOUT = 10_000;
 const KEY = 'key';
 
-const pageWords = () => roomTexts(document.documentElement.lang);
+const pageTag = () => document.documentElement.lang;
+const pageWords = () => roomTexts(pageTag());
 
 /** A command has no reply, because the connection is lost. */
 export class Disconnected extends Error {}
@@ -145,7 +147,7 @@ export class Connection {
     const bye = pageWords().bye;
     if (this.isOnline || (this.#failures === 0 && !this.hello)) return undefined;
     if (this.#token && this.runs) return saveNow;
-    if (this.bye) return bye[this.bye.reason] ?? this.bye.text;
+    if (this.bye) return bye[this.bye.reason] ?? serverText(this.bye.textKind, pageTag()) ?? this.bye.text;
     return this.hello ? lost : this.#obstacle && obstacles[this.#obstacle];
   }
 
@@ -153,7 +155,7 @@ export class Connection {
    * A command is never repeated, because it may have had its effect.
    *
    * @param {{ do: string } & Record<string, unknown>} command
-   * @returns {Promise<any>} its result. It fails with the room server's sentence, or with `Disconnected`.
+   * @returns {Promise<any>} its result. It fails with `Rejected` or `Disconnected`.
    */
   send(command) {
     if (!this.isOnline) return Promise.reject(new Disconnected(pageWords().notSent));
@@ -213,7 +215,7 @@ export class Connection {
       case 'reply':
         return message.error === undefined
           ? waiting?.resolve(message.result)
-          : waiting?.reject(new Error(message.error));
+          : waiting?.reject(new Rejected(message.error, message.errorKind));
       case 'bye':
         return this.#handleLoss(message);
       case 'hello':

@@ -3,11 +3,11 @@
 
 import { html, nothing } from 'lit-html';
 import { withInlineCode } from '../../teaching/lecture/inline-code.js';
-import { errorMessage } from '../../core/model/errors.js';
 import { joinSentences } from '../../core/model/punctuation.js';
 import { Quiz, SIGNS, choiceLabel, takesOneChoice } from '../../views/story/quiz.js';
 import { phoneTexts } from './texts/phone.js';
 import { Disconnected } from './connection.js';
+import { errorText } from './server-text.js';
 
 /** @import { Language } from '../../core/texts/languages.js' */
 
@@ -25,7 +25,8 @@ export class PhonePoll {
   /** What the user has chosen, until the room server has confirmed it. @type {{ choices?: string[] } | undefined} */
   #pending;
   #isSending = false;
-  #refusal = '';
+  /** The error with which the room server has rejected the last answer. @type {unknown} */
+  #refusal;
   /** The choice whose reason the user has asked for. */
   #explained = '';
 
@@ -77,7 +78,7 @@ export class PhonePoll {
     if (poll?.id !== this.#id) {
       this.#id = poll?.id;
       this.#pending = undefined;
-      this.#refusal = '';
+      this.#refusal = undefined;
       this.#explained = '';
     }
     const canSend = poll?.phase === 'open' && this.#connection.isOnline && !this.#isSending;
@@ -95,7 +96,7 @@ export class PhonePoll {
       const isRefused = !(error instanceof Disconnected) && this.#poll?.phase === 'open';
       if (isRefused && this.#pending === answer) {
         this.#pending = undefined;
-        this.#refusal = errorMessage(error);
+        this.#refusal = error;
       }
     }
     this.#isSending = false;
@@ -113,7 +114,7 @@ export class PhonePoll {
     if (phase === 'revealed') this.#explained = id ?? '';
     if (phase === 'open') {
       this.#pending = this.#answerAfterTap(id, choices);
-      this.#refusal = '';
+      this.#refusal = undefined;
     }
     this.#onChange();
   }
@@ -155,7 +156,7 @@ export class PhonePoll {
    */
   #statusWhileOpen(language) {
     const texts = phoneTexts(language.tag).poll;
-    if (this.#refusal) return { text: texts.refused({ reason: this.#refusal }), tone: 'failed' };
+    if (this.#refusal) return { text: texts.refused({ reason: errorText(this.#refusal, language) }), tone: 'failed' };
     if (this.#pending)
       return this.#connection.isOnline ? { text: texts.sending } : { text: texts.waiting, tone: 'failed' };
     if (this.#connection.you?.answer) return { text: texts.arrived, tone: 'ok' };

@@ -1,12 +1,12 @@
 // The form with which a participant writes a key, and what becomes of that write.
 
 import { html } from 'lit-html';
-import { errorMessage } from '../../core/model/errors.js';
 import { problemOf } from '../../core/model/key-value-rules.js';
 import { labelText } from '../../core/model/protocol-words.js';
 import { textAt } from '../../views/stage/text.js';
 import { phoneTexts } from './texts/phone.js';
 import { onSubmit } from './on-submit.js';
+import { errorText } from './server-text.js';
 
 /** @import { Language } from '../../core/texts/languages.js' */
 
@@ -14,10 +14,7 @@ export class PhoneWrite {
   #connection;
   #onChange;
   #isSending = false;
-  /**
-   * @type {{ field?: 'key' | 'value', isOffline?: boolean, text: (texts: ReturnType<typeof phoneTexts>['write']) =>
-   *   string } | undefined}
-   */
+  /** @type {{ field?: 'key' | 'value', isOffline?: boolean, text: (language: Language) => string } | undefined} */
   #error;
   /** The last scene that came before the answer, which is the one that shows it. @type {number | undefined} */
   #scene;
@@ -48,7 +45,7 @@ export class PhoneWrite {
     const words = { key: input('key').value.trim(), value: input('value').value.trim() };
     const field = /** @type {const} */ (['key', 'value']).find((name) => problemOf(words[name]));
     const problem = field && problemOf(words[field]);
-    this.#error = field && problem && { field, text: (texts) => texts.problems[problem]({ field }) };
+    this.#error = field && problem && { field, text: ({ tag }) => phoneTexts(tag).write.problems[problem]({ field }) };
     this.#isSending = !field;
     this.#onChange();
     if (field) return input(field).focus();
@@ -58,7 +55,7 @@ export class PhoneWrite {
       // The keyboard of a phone would hide the picture, in which the write now travels.
       if (matchMedia('(pointer: coarse)').matches) form.querySelector('button')?.focus();
     } catch (error) {
-      this.#error = { text: () => errorMessage(error), isOffline: !this.#connection.isOnline };
+      this.#error = { text: (language) => errorText(error, language), isOffline: !this.#connection.isOnline };
     }
     this.#isSending = false;
     this.#onChange();
@@ -78,7 +75,7 @@ export class PhoneWrite {
     if (this.#error?.isOffline && this.#connection.isOnline) this.#error = undefined;
     // The field that was wrong has gone.
     if (this.#error?.field && !this.#connection.room?.freeText) this.#error = undefined;
-    if (this.#error) return { text: this.#error.text(texts), tone: 'failed' };
+    if (this.#error) return { text: this.#error.text(language), tone: 'failed' };
     if (this.#isSending) return { text: texts.sending };
     if (!write) return { text: this.#connection.room?.freeText ? texts.invitation : texts.choose };
     const command = `${write.key}=${write.value}`;

@@ -11,6 +11,8 @@ export interface Applied {
   updated: number;
   unchanged: number;
   warnings: Array<string>;
+  /** By the index of the warning. Those of parsers have none. */
+  warningKinds?: { [key in number]: TextKind };
 }
 
 /** The last message of a connection. */
@@ -18,6 +20,8 @@ export interface Bye {
   reason: ByeReason;
   /** One sentence, in English. */
   text: string;
+  /** Only for `wrong-key`, which has several causes. */
+  textKind?: TextKind;
 }
 
 /** After `no-room`, `wrong-key`, `version` and `replaced`, a page does not try again. */
@@ -149,6 +153,17 @@ export interface LogEntry {
   text: string;
 }
 
+/** The parts of the text of a `RequestMessage`. */
+export interface MessageContent {
+  protocol: string;
+  kind: string;
+  isDuplicate: boolean;
+  /** Only for a message from or to a client, which shows this in place of its fields. */
+  label?: string;
+  /** Each with its name and its value. */
+  fields: Array<[string, string]>;
+}
+
 /** A set of nodes, as a bit mask. Iterates in order of the IDs. */
 export type NodeSet = Array<NodeId>;
 
@@ -182,6 +197,8 @@ export interface Overview {
   rooms: Array<RoomSummary>;
   /** Such as a damaged file that was set aside. */
   warnings: Array<string>;
+  /** One for each warning. */
+  warningKinds: Array<TextKind>;
 }
 
 /** A part of a lecture. */
@@ -280,6 +297,7 @@ export interface Reply {
   result?: unknown;
   /** One sentence. */
   error?: string;
+  errorKind?: TextKind;
 }
 
 /** A message that a request of a simulated client has caused. With an empty `from`, it is a note that more follow. */
@@ -289,8 +307,13 @@ export interface RequestMessage {
   from: string;
   to: string;
   text: string;
+  /** Only for the note. */
+  textKind?: TextKind;
+  /** What `text` says about a message, for translations. */
+  content?: MessageContent;
   /** What has become of it, in English. */
   fate: string;
+  fateKind?: TextKind;
   /** False if it is lost, and missing while it is on its way. */
   hasArrived?: boolean;
 }
@@ -394,11 +417,16 @@ export interface RoomSummary {
   joined: number;
   /** `part 2 of 9, scene 3` */
   place: string;
+  placeKind?: TextKind;
   sentence?: string;
   /** What the protocol calls an epoch. */
   epoch?: string;
   /** Why the script has stopped, or which guarantee is broken. */
   failure?: string;
+  /** The name of that guarantee, for translations. */
+  broken?: string;
+  /** How it is broken, for translations. */
+  violation?: TextKind;
   now: number;
   nodes: Array<NodeSummary>;
   steps: Array<InjectedStep>;
@@ -511,6 +539,15 @@ export interface Team {
 export interface TeamTally {
   size: number;
   decided: number;
+}
+
+/** What an English text beside it says, as data for translations. Kinds and values can change with any release, and
+ * earlier releases send none, so a page falls back to the English. */
+export interface TextKind {
+  /** Selects the sentence: `room.poll-closed`, or the kind of a step's refusal. */
+  kind: string;
+  /** What the sentence names. */
+  values: Record<string, string | number | boolean>;
 }
 
 /** A pointer that shows from a step until its scene ends. */

@@ -1,8 +1,6 @@
 // What the audience sees around the figure: the way in, and a line that says where the room is.
 
 import { html, nothing } from 'lit-html';
-import { plainText } from '../../core/texts/plain-text.js';
-import { violationValues } from '../../core/texts/violations.js';
 import { isUnanswered } from '../../teaching/lecture/poll.js';
 import { partText } from '../../teaching/lecture/presenter.js';
 import { pageTexts } from '../../core/texts/page.js';
@@ -144,17 +142,6 @@ function classStatus({ round, writes, teams, plays, hasQuestion }, tally, words)
   const queued = tally?.queued ?? 0;
   if (writes && (!round || queued > 0)) lines.push(words.queued({ count: queued }));
   return lines;
-}
-
-/**
- * @param {string} failure in English
- * @param {string | undefined} invariant the one that is broken
- * @param {Language} language
- * @param {import('./protocol.js').ViolationKind} [violation] how it is broken
- */
-export function failureText(failure, invariant, { translate }, violation) {
-  const detail = violation && violationValues({ ...violation, text: failure.replace(`${invariant} is broken: `, '') });
-  return plainText(translate(failure, invariant ? { kind: 'broken', values: { invariant, ...detail } } : undefined));
 }
 
 /**

@@ -8,7 +8,6 @@
 // panel and what concerns only the projector are those of every lecture; see teaching/lecture/windows.js.
 
 import { html, nothing, render } from 'lit-html';
-import { errorMessage } from '../../core/model/errors.js';
 import { thingLabel, thingName } from '../../core/model/labels.js';
 import { stepForGroups } from '../../core/model/partitions.js';
 import { actionsFor } from '../../core/model/thing-actions.js';
@@ -35,9 +34,10 @@ import { loadPageLanguage } from './page-language.js';
 import { RoomStage } from './room-stage.js';
 import { roundTemplate } from './round.js';
 import { forwardAction, screenActions } from './screen-actions.js';
-import { failureText, fitCard, isPage, joinTemplate, placeText, statusText, titleOf } from './screen-page.js';
+import { fitCard, isPage, joinTemplate, placeText, statusText, titleOf } from './screen-page.js';
 import { barsOf, paintBars } from './screen-poll.js';
 import { stepForm } from './screen-step.js';
+import { errorText, failureText } from './server-text.js';
 import { takeHome } from './take-home.js';
 
 /** @typedef {import('./protocol.js').Room} Room */
@@ -251,7 +251,7 @@ class RoomScreen {
       this.#say(warning ? String(warning) : '');
       return { result };
     } catch (error) {
-      return this.#say(plainText(errorMessage(error)));
+      return this.#say(plainText(errorText(error, this.#language), this.#language.texts.quotes));
     }
   }
 
@@ -405,7 +405,7 @@ class RoomScreen {
       ${question ? html`<section class="sentence poll" aria-live="polite">${question}</section>` : nothing}
       ${round && !poll ? html`<div class="room-round">${roundTemplate(this.#connection, language)}</div>` : nothing}
       <div class="room-side">${joinTemplate(site, room, tally?.joined ?? 0, language)}</div>
-      ${failure ? html`<p class="room-failure" role="alert">✗ ${failureText(failure, room.broken, language, room.violation)}</p>` : nothing}
+      ${failure ? html`<p class="room-failure" role="alert">✗ ${plainText(failureText(room, language))}</p>` : nothing}
       <div class="room-footer">
         <p class="room-place">${isPage(room) ? '' : placeText(room, site, language)}</p>
         <p class="room-status">${isPage(room) ? '' : statusText(room, tally, tag)}</p>

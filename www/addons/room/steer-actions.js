@@ -1,8 +1,8 @@
 // What the buttons and fields of the start page have in common: an outcome appears next to the control that caused it.
 
 import { html } from 'lit-html';
-import { errorMessage } from '../../core/model/errors.js';
 import { withCode } from '../../core/widgets/code.js';
+import { errorText } from './server-text.js';
 
 export class Actions {
   /** @type {{ place: string, text: string, isError: boolean } | undefined} */
@@ -32,7 +32,7 @@ export class Actions {
       const result = await action();
       this.#outcome = typeof result === 'string' ? { place, text: result, isError: false } : undefined;
     } catch (error) {
-      this.#outcome = { place, text: errorMessage(error), isError: true };
+      this.#outcome = { place, text: errorText(error, this.language), isError: true };
     }
     this.#busy.delete(place);
     this.draw();

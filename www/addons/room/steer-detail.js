@@ -3,9 +3,8 @@
 
 import { html, nothing, render } from 'lit-html';
 import { commandText } from '../../core/model/commands.js';
-import { errorMessage } from '../../core/model/errors.js';
 import { formatDuration, formatMoment } from '../../core/model/format.js';
-import { localName, reword, rewordValue } from '../../core/model/names.js';
+import { localName } from '../../core/model/names.js';
 import { epochName, labelText, roleName } from '../../core/model/protocol-words.js';
 import { joinItems } from '../../core/model/punctuation.js';
 import { withMarkup } from '../../core/texts/with-markup.js';
@@ -13,7 +12,9 @@ import { openDialog } from '../../core/widgets/dialog.js';
 import { isLocal } from '../../core/widgets/qr-image.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 import { onSubmit } from './on-submit.js';
-import { takeHome } from './take-home.js';
+import { errorText, failureText, serverText } from './server-text.js';
+import { messageCells } from './steer-messages.js';
+import { runTitle, takeHome } from './take-home.js';
 import { steerTexts } from './texts/steer.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
@@ -102,7 +103,7 @@ export class Detail {
     if (client) return request ? this.#request(row, client, request) : this.#client(row, client);
     if (!run) return this.#room(room);
     const requests = run.clients.reduce((sum, { requests }) => sum + requests, 0);
-    return html`${this.#heading([room.code, run.name], this.#actions.language.translate(run.title))}
+    return html`${this.#heading([room.code, run.name], runTitle(run, this.#actions.language))}
       <p>${steerTexts(this.#tag).leftRun({ count: requests })}</p>`;
   }
 
@@ -116,7 +117,7 @@ export class Detail {
 
   /** @param {RoomSummary} room */
   #room(room) {
-    const { code, name, title, state, definition, joined, place } = room;
+    const { code, name, title, state, definition, joined } = room;
     const { connection, language } = this.#actions;
     const { room: texts, state: states } = steerTexts(language.tag);
     /**
@@ -137,12 +138,13 @@ export class Detail {
     };
     const stop = async () => confirm(texts.confirmStop({ code })) && send('stop');
     const remove = async () => confirm(texts.confirmRemove({ code })) && send('remove');
+    const place = serverText(room.placeKind, language.tag) ?? room.place;
     const address = new URL(code, connection.hello?.url).href;
     // Without a language in the address, the projector chooses the same one from the browser's.
     const hasChosenLanguage = new URLSearchParams(location.search).has('lang');
     const query = `?code=${code}${hasChosenLanguage ? `&lang=${language.tag}` : ''}`;
     return html`${this.#heading([code], language.translate(title || name))}
-      <p>${states[state]} · ${texts.joined({ count: joined })} · <span lang="en">${place}</span></p>
+      <p>${states[state]} · ${texts.joined({ count: joined })} · ${place}</p>
       <p class="row">
         <a class="button primary" id="projector" target="_blank" href="screen.html${query}">${texts.projector}</a>
         <a target="_blank" href="screen.html${query}&view=notes">${texts.presenter}</a>
@@ -162,15 +164,17 @@ export class Detail {
   }
 
   /** @param {RoomSummary} room */
-  #cluster({ sentence = '', now, nodes, failure, epoch: epochWord }) {
-    const { tag, translate } = this.#actions.language;
+  #cluster(room) {
+    const { sentence = '', now, nodes, epoch: epochWord } = room;
+    const { language } = this.#actions;
+    const { tag, translate } = language;
     const { room: texts, servers: heads } = steerTexts(tag);
     const roleText = (/** @type {string} */ role) =>
       role === 'down' || role === 'paused' ? heads[role] : roleName(role, tag);
     return html`<div ?hidden=${nodes.length === 0}>
       <h3>${texts.cluster({ time: formatMoment(now) })}</h3>
       <p>${translate(sentence)}</p>
-      <p class="error" lang="en">${failure}</p>
+      <p class="error" lang=${room.broken ? nothing : 'en'}>${room.failure && failureText(room, language)}</p>
       ${table(
         heads.name,
         [heads.server, heads.role, epochWord ? epochName(epochWord, tag) : heads.epoch, heads.last, heads.committed],
@@ -231,9 +235,7 @@ export class Detail {
       ${table(
         heads.name,
         [heads.sentAt, heads.link, heads.message, heads.fate],
-        messages.map(({ at, from, to, text, fate }) =>
-          from ? [formatMoment(at), reword(`${from} → ${to}`), rewordValue(text), fate] : ['', '', text, ''],
-        ),
+        messages.map((message) => messageCells(message, tag)),
         'messages',
       )}`;
   }
@@ -246,7 +248,7 @@ export class Detail {
    * @param {number} request
    */
   async #load({ id, room, run }, client, request) {
-    const { connection, draw } = this.#actions;
+    const { connection, draw, language } = this.#actions;
     const state = JSON.stringify(run ?? [room.now, room.place, room.steps, room.nodes]);
     if (this.#isLoading || !connection.isOnline || (this.#history.id === id && this.#history.state === state)) return;
     this.#isLoading = true;
@@ -254,7 +256,7 @@ export class Detail {
       const messages = await connection.send({ do: 'messages', room: room.code, run: run?.name, client, request });
       this.#history = { id, state, error: '', messages };
     } catch (error) {
-      this.#history = { id, state: connection.isOnline ? state : '', error: errorMessage(error), messages: [] };
+      this.#history = { id, state: connection.isOnline ? state : '', error: errorText(error, language), messages: [] };
     }
     this.#isLoading = false;
     draw();

@@ -5,6 +5,7 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { decodeText } from '../../core/model/decode-text.js';
 import { fileTexts } from '../../core/model/texts/files.js';
 import { openDialog } from '../../core/widgets/dialog.js';
+import { serverText } from './server-text.js';
 import { roomTexts } from './texts/room.js';
 import { steerTexts } from './texts/steer.js';
 
@@ -43,7 +44,8 @@ export const applyFiles = (actions, chosen) =>
     const applied = /** @type {import('./protocol.d.ts').Applied} */ (
       await actions.connection.send({ do: 'apply', files })
     );
-    const { created, updated, unchanged, warnings } = applied;
+    const { created, updated, unchanged, warningKinds } = applied;
+    const warnings = applied.warnings.map((text, at) => serverText(warningKinds?.[at], actions.language.tag) ?? text);
     return [texts.applied({ created, updated, unchanged }), ...guesses, ...warnings].join('\n');
   });
 

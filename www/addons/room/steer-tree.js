@@ -7,6 +7,7 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { commandText } from '../../core/model/commands.js';
 import { localName } from '../../core/model/names.js';
 import { labelText } from '../../core/model/protocol-words.js';
+import { runTitle } from './take-home.js';
 import { steerTexts } from './texts/steer.js';
 
 /** @typedef {import('./protocol.d.ts').RoomSummary} RoomSummary */
@@ -67,11 +68,11 @@ export class Tree {
    * @returns {Item}
    */
   #roomItem(room) {
-    const { tag, translate } = this.#language;
+    const { tag } = this.#language;
     const runs = room.otherRuns.map((run) => {
       const id = `${room.code}-${run.name}`;
       const children = run.clients.map((client) => this.#clientItem(id, { room, run, client }));
-      return { room, run, id, label: translate(run.title), hint: run.name, children };
+      return { room, run, id, label: runTitle(run, this.#language), hint: run.name, children };
     });
     const clients = room.clients.map((client) => this.#clientItem(room.code, { room, client }));
     const id = room.code;

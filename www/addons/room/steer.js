@@ -9,6 +9,7 @@ import { applyTheme } from '../../core/widgets/theme.js';
 import { Connection } from './connection.js';
 import { onSubmit } from './on-submit.js';
 import { loadPageLanguage } from './page-language.js';
+import { serverText } from './server-text.js';
 import { Actions } from './steer-actions.js';
 import { Detail } from './steer-detail.js';
 import { applyFiles, programsTemplate } from './steer-programs.js';
@@ -80,7 +81,9 @@ class StartPage {
       this.#tree.find(target.value);
       this.#draw();
     };
-    return html`${overview.warnings.map((text) => html`<p class="warning" role="alert">${withCode(text)}</p>`)}
+    const { tag } = this.#actions.language;
+    const warnings = overview.warnings.map((text, at) => serverText(overview.warningKinds?.[at], tag) ?? text);
+    return html`${warnings.map((text) => html`<p class="warning" role="alert">${withCode(text)}</p>`)}
       <div class="columns">
         <section class="rooms" aria-labelledby="rooms-title" ?hidden=${overview.rooms.length === 0}>
           <h2 id="rooms-title">${this.#texts.rooms}</h2>
@@ -105,6 +108,20 @@ class StartPage {
   }
 }
 
+/**
+ * The page comes with the English header of the site, which stays if this fails.
+ *
+ * @param {string} tag of a translation
+ */
+async function translateHeader(tag) {
+  const response = await fetch(`./header-${tag}.json`).catch(() => undefined);
+  if (!response?.ok) return;
+  /** @type {HTMLElement} */ (document.querySelector('.site-header')).outerHTML = await response.json();
+}
+
 applyTheme(undefined);
 watchLoadErrors();
-loadPageLanguage().then((language) => new StartPage(language));
+loadPageLanguage().then((language) => {
+  new StartPage(language);
+  if (language.tag !== 'en') translateHeader(language.tag);
+});

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { until } from 'lit-html/directives/until.js';
 import { encodeLink } from '../../core/session/share-link.js';
-import { errorMessage } from '../../core/model/errors.js';
+import { errorText } from './server-text.js';
 import { roomTexts } from './texts/room.js';
 import { saveFile } from '../../core/widgets/save-file.js';
 
@@ -29,6 +29,13 @@ async function fetchRuns(connection) {
 }
 
 /**
+ * @param {{ name: string, title: string }} run
+ * @param {Pick<import('../../core/texts/languages.js').Language, 'tag' | 'translate'>} language
+ */
+export const runTitle = ({ name, title }, { tag, translate }) =>
+  name === 'class' ? roomTexts(tag).class : translate(title);
+
+/**
  * `raft-KQ7M-2026-04-01-part-2.toml`, with the user's own date.
  *
  * @param {string | undefined} code
@@ -52,7 +59,7 @@ export function takeHome(connection, { tag, translate }) {
   const page = `../?view=stage&lang=${tag}`;
   const row = (/** @type {SavedRun & { link?: string }} */ { name, title, text, link }, /** @type {number} */ at) =>
     html`<li>
-      <span id="run-${at}">${name === 'class' ? roomTexts(tag).class : translate(title)}</span>
+      <span id="run-${at}">${runTitle({ name, title }, { tag, translate })}</span>
       <div>
         <button
           type="button"
@@ -72,7 +79,7 @@ export function takeHome(connection, { tag, translate }) {
         <p>${runs.length > 0 ? home.hint : home.none}</p>`,
     (error) => {
       if (fetched?.key === key) fetched = undefined;
-      return html`<p class="error">${errorMessage(error)}</p>`;
+      return html`<p class="error">${errorText(error, { tag, translate })}</p>`;
     },
   );
   // Without a placeholder the list stays while it renders again, and so does the focus.

@@ -7,18 +7,21 @@ use serde_json::{Value, json};
 
 use super::RoomServer;
 use super::address::Location;
-use super::room_thread::{CommandResult, Role, RoomHandle};
+use super::room_thread::{CommandResult, Role, RoomHandle, internal_error};
 use crate::addons::room::Sender;
+use crate::addons::room::notice::{Notice, notice};
 use crate::addons::room::wire::{Command, Reply, Request, Started};
 
-const NEEDS_ROOM: &str = "missing `room`: this command needs a room code";
+fn needs_room() -> Notice {
+    Notice::untranslated("missing `room`: this command needs a room code")
+}
 
 /// `own` is the room of the client's socket.
 pub(super) async fn answer(server: &Arc<RoomServer>, role: &Role, own: Option<&RoomHandle>, message: &[u8]) -> Reply {
     match serde_json::from_slice::<Request>(message) {
         Ok(request) => Reply::new(request.id.unwrap_or(0), carry_out(server, role, own, request).await),
         // The error can quote a name of any length.
-        Err(error) => Reply::new(id_in(message), Err(format!("invalid command: {:.300}", error.to_string()))),
+        Err(error) => Reply::new(id_in(message), Err(format!("invalid command: {:.300}", error.to_string()).into())),
     }
 }
 
@@ -54,7 +57,7 @@ async fn carry_out(server: &Arc<RoomServer>, role: &Role, own: Option<&RoomHandl
             // Only a presenter may address a room other than the one that the connection has joined.
             let room = match code {
                 Some(code) if *role == Role::Presenter => server.rooms.find(&code)?,
-                _ => own.ok_or(NEEDS_ROOM)?.clone(),
+                _ => own.ok_or_else(needs_room)?.clone(),
             };
             in_room(&room, role, command).await
         }
@@ -74,8 +77,8 @@ async fn in_room(room: &RoomHandle, role: &Role, command: Command) -> CommandRes
     .await
 }
 
-fn check_presenter(role: &Role) -> Result<(), &'static str> {
-    if *role == Role::Presenter { Ok(()) } else { Err("only the presenter can do this") }
+fn check_presenter(role: &Role) -> Result<(), Notice> {
+    if *role == Role::Presenter { Ok(()) } else { Err(Notice::untranslated("only the presenter can do this")) }
 }
 
 /// Does work for the presenter. It may block, so it leaves the thread of the sockets.
@@ -86,14 +89,14 @@ async fn run_for_presenter(
 ) -> CommandResult {
     check_presenter(role)?;
     let server = server.clone();
-    tokio::task::spawn_blocking(move || work(&server)).await.map_err(|panic| format!("internal error: {panic}"))?
+    tokio::task::spawn_blocking(move || work(&server)).await.map_err(|panic| internal_error(&panic))?
 }
 
 async fn remove(server: &Arc<RoomServer>, role: &Role, code: Option<String>) -> CommandResult {
     check_presenter(role)?;
-    let code = code.ok_or(NEEDS_ROOM)?;
+    let code = code.ok_or_else(needs_room)?;
     if server.rooms.find(&code)?.ask(Role::Presenter, |room| Ok(room.is_stopped().into())).await? != true {
-        return Err(format!("room {code} is still running: stop it first"));
+        return Err(notice!("presenter.still-running"(code), "room {code} is still running: stop it first"));
     }
     run_for_presenter(server, role, move |server| server.rooms.remove(&code).map(|()| Value::Null)).await
 }

@@ -56,6 +56,7 @@ use clap::Args;
 use tokio::net::TcpListener;
 use tokio::sync::{Semaphore, watch};
 
+use crate::addons::room::notice::notice;
 use crate::addons::room::wire::{Applied, File};
 use crate::host::file_kind::FileKind;
 use crate::host::net::{lock, signal};
@@ -173,9 +174,10 @@ impl Master {
         }
         let (guests, connections) = limits::connections();
         if guests < limits::CONNECTIONS / 2 {
-            rooms
-                .overview
-                .warn(&format!("the open file limit allows only {guests} participants: raise it with `ulimit -n`"));
+            rooms.overview.warn(&notice!(
+                "presenter.file-limit"(guests),
+                "the open file limit allows only {guests} participants: raise it with `ulimit -n`"
+            ));
         }
         let _announcement: store::Announcement = rooms.store.announce(&address.local_url());
         let server = Arc::new(RoomServer::new(rooms, key, address, site, guests));
@@ -198,13 +200,13 @@ impl Master {
         let (files, warnings) = read_definitions(self.files.iter().filter(is_file))?;
         warnings.iter().for_each(crate::host::scenario_file::warn);
         for name in self.files.iter().filter(|name| !is_file(name)) {
-            rooms.text(name, None).map_err(Refused)?;
+            rooms.text(name, None)?;
         }
         if !files.is_empty() {
-            print_applied(&rooms.apply(&files).map_err(Refused)?);
+            print_applied(&rooms.apply(&files)?);
         }
         let Some(last) = self.files.last() else { return Ok(None) };
-        let running = rooms.running(last).map_err(Refused)?;
+        let running = rooms.running(last)?;
         for code in running.outdated {
             println!("Room {code} still runs an older revision, and its phones stay there. `steer` can stop it.");
         }
@@ -214,7 +216,7 @@ impl Master {
             );
             return Ok(Some(code));
         }
-        rooms.start(Some(last), None, None).map(Some).map_err(Refused)
+        Ok(Some(rooms.start(Some(last), None, None)?))
     }
 }
 

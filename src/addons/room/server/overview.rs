@@ -10,6 +10,7 @@ use tokio::sync::watch;
 
 use super::push::{self, Latest};
 use crate::addons::room::definitions::Definitions;
+use crate::addons::room::notice::Notice;
 use crate::addons::room::wire::{self, Push, RoomState, RoomSummary, Source};
 use crate::host::output;
 
@@ -54,12 +55,17 @@ impl Overview {
     }
 
     /// Also prints it, unless it is in the list already.
-    pub(super) fn warn(&self, warning: &str) {
-        let is_new = self.change(|wire::Overview { warnings, .. }| {
-            let is_new = !warnings.iter().any(|old| old == warning);
-            warnings.extend(is_new.then(|| warning.to_string()));
-            warnings.drain(..warnings.len().saturating_sub(WARNINGS));
-            is_new
+    pub(super) fn warn(&self, warning: &Notice) {
+        let is_new = self.change(|content| {
+            if content.warnings.contains(&warning.text) {
+                return false;
+            }
+            content.warnings.push(warning.text.clone());
+            content.warning_kinds.push(warning.kind.clone());
+            if content.warnings.len() > WARNINGS {
+                remove_warning(content, 0);
+            }
+            true
         });
         if is_new {
             let line = format!("warning: {warning}");
@@ -72,8 +78,12 @@ impl Overview {
         }
     }
 
-    pub(super) fn withdraw(&self, warning: &str) {
-        self.change(|content| content.warnings.retain(|old| old != warning));
+    pub(super) fn withdraw(&self, warning: &Notice) {
+        self.change(|content| {
+            if let Some(index) = content.warnings.iter().position(|old| *old == warning.text) {
+                remove_warning(content, index);
+            }
+        });
     }
 
     fn change<T>(&self, change: impl FnOnce(&mut wire::Overview) -> T) -> T {
@@ -87,6 +97,11 @@ impl Overview {
         self.latest.send_replace(latest);
         result
     }
+}
+
+fn remove_warning(content: &mut wire::Overview, index: usize) {
+    content.warnings.remove(index);
+    content.warning_kinds.remove(index);
 }
 
 /// The state of an applied definition follows from those of its rooms.

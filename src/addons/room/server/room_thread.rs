@@ -5,6 +5,7 @@
 //! changed, so the room returns to its saved state, and the other jobs of the turn run again without it. If the save
 //! fails, all of them fail.
 
+use std::fmt::Display;
 use std::io::Read;
 use std::sync::{Arc, mpsc};
 use std::time::{Duration, Instant};
@@ -18,6 +19,7 @@ use super::limits::{COMMAND_TIME, QUEUE, TABS};
 use super::overview::Overview;
 use super::push::{self, Latest, Shared};
 use super::store::Store;
+use crate::addons::room::notice::{Notice, notice};
 use crate::addons::room::wire::{Push, Runs};
 use crate::addons::room::{Room, SavedRoom};
 use crate::panics;
@@ -31,7 +33,7 @@ const RETRY: Duration = Duration::from_secs(5);
 /// As much as the main thread has, so that a room can play whatever `run` can.
 const STACK_BYTES: usize = 8 << 20;
 
-pub(super) type CommandResult = Result<Value, String>;
+pub(super) type CommandResult = Result<Value, Notice>;
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Role {
@@ -61,9 +63,11 @@ struct Job {
 
 impl Job {
     /// The cause can name the lecturer's folders, so guests do not learn it.
-    fn failure(&self, cause: &str) -> CommandResult {
-        Err(if self.role == Role::Presenter { cause } else { "the server cannot save this right now: try again later" }
-            .into())
+    fn failure(&self, cause: &Notice) -> CommandResult {
+        if self.role == Role::Presenter {
+            return Err(cause.clone());
+        }
+        Err(notice!("room.not-saved"(), "the server cannot save this right now: try again later"))
     }
 }
 
@@ -93,7 +97,7 @@ impl RoomHandle {
         make: impl FnOnce() -> Result<Room, String> + Send + 'static,
         store: Arc<Store>,
         overview: Arc<Overview>,
-    ) -> Result<RoomHandle, String> {
+    ) -> Result<RoomHandle, Notice> {
         let (handle, inputs) = mpsc::sync_channel(QUEUE);
         let (started, start) = mpsc::channel();
         let code = code.to_string();
@@ -105,7 +109,9 @@ impl RoomHandle {
             }
             Err(why) => drop(started.send(Err(why))),
         };
-        thread.spawn(run).map_err(|error| format!("cannot start the room: {error}"))?;
+        thread.spawn(run).map_err(|error| {
+            notice!("presenter.not-started"(error = error.to_string()), "cannot start the room: {error}")
+        })?;
         start.recv().expect("the thread catches its panics")
     }
 
@@ -119,7 +125,7 @@ impl RoomHandle {
     }
 
     /// Call [`Self::wake`] after dropping the result.
-    pub(super) async fn join(&self, role: Role) -> Result<watch::Receiver<Latest>, String> {
+    pub(super) async fn join(&self, role: Role) -> Result<watch::Receiver<Latest>, Notice> {
         let (latest, receiver) = watch::channel(Latest::default());
         self.submit(role.clone(), Box::new(move |room| join(room, &role)), Some(latest)).await.map(|_| receiver)
     }
@@ -139,10 +145,12 @@ impl RoomHandle {
     async fn submit(&self, role: Role, work: Work, joins: Option<watch::Sender<Latest>>) -> CommandResult {
         let (reply, outcome) = oneshot::channel();
         let job = Input::Job(Job { role, work, joins, reply });
-        self.0.try_send(job).map_err(|_| "the room is not accepting commands right now: try again")?;
-        let late = "the room did not respond in time, but may still carry out the command";
-        let outcome = tokio::time::timeout(COMMAND_TIME, outcome).await.map_err(|_| late)?;
-        outcome.map_err(|_| "the room has failed: see the server's warnings")?
+        self.0
+            .try_send(job)
+            .map_err(|_| notice!("room.busy"(), "the room is not accepting commands right now: try again"))?;
+        let late = |_| notice!("room.late"(), "the room did not respond in time, but may still carry out the command");
+        let outcome = tokio::time::timeout(COMMAND_TIME, outcome).await.map_err(late)?;
+        outcome.map_err(|_| notice!("room.failed"(), "the room has failed: see the server's warnings"))?
     }
 }
 
@@ -153,8 +161,12 @@ fn join(room: &mut Room, role: &Role) -> CommandResult {
     Ok(Value::Null)
 }
 
-fn attempt<T>(work: impl FnOnce() -> Result<T, String>) -> Result<T, String> {
-    panics::catch(work).map_err(|panic| format!("internal error: {panic}"))?
+fn attempt<T>(work: impl FnOnce() -> Result<T, Notice>) -> Result<T, Notice> {
+    panics::catch(work).map_err(|panic| internal_error(&panic))?
+}
+
+pub(super) fn internal_error(panic: &dyn Display) -> Notice {
+    notice!("presenter.internal-error"(error = panic.to_string()), "internal error: {error}")
 }
 
 struct RoomThread {
@@ -165,7 +177,7 @@ struct RoomThread {
     store: Arc<Store>,
     overview: Arc<Overview>,
     /// The warning about the last save, if it has failed.
-    save_warning: Option<String>,
+    save_warning: Option<Notice>,
     members: Vec<Member>,
     scene_id: Option<u64>,
     /// When the room's [tick delay](Room::tick_delay) began.
@@ -188,7 +200,7 @@ impl RoomThread {
         origin: Origin,
         store: Arc<Store>,
         overview: Arc<Overview>,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, Notice> {
         let mut thread = RoomThread {
             code,
             saved: room.saved(),
@@ -236,7 +248,10 @@ impl RoomThread {
                 self.record(&panic);
                 self.is_tally_old = false;
                 if let Err(why) = panics::catch(|| self.roll_back()) {
-                    return self.overview.warn(&format!("room {} cannot continue: {why}", self.code));
+                    return self.overview.warn(&notice!(
+                        "presenter.cannot-continue"(code = self.code, error = why),
+                        "room {code} cannot continue: {error}"
+                    ));
                 }
             }
         }
@@ -286,13 +301,16 @@ impl RoomThread {
         }
     }
 
-    fn record(&self, panic: &str) -> String {
-        let error = format!("room {} resumed from its saved state after an internal error: {panic}", self.code);
+    fn record(&self, panic: &str) -> Notice {
+        let error = notice!(
+            "presenter.resumed"(code = self.code, error = panic.to_string()),
+            "room {code} resumed from its saved state after an internal error: {error}"
+        );
         self.overview.warn(&error);
         error
     }
 
-    fn save(&mut self) -> Result<(), String> {
+    fn save(&mut self) -> Result<(), Notice> {
         if self.room.version() == self.saved_version {
             return Ok(());
         }

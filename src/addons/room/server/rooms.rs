@@ -11,6 +11,7 @@ use super::room_thread::{Origin, RoomHandle};
 use super::store::Store;
 use crate::addons::room::Room;
 use crate::addons::room::definitions::{Definitions, Program};
+use crate::addons::room::notice::{Notice, notice};
 use crate::addons::room::wire::{Applied, File, RoomState, RoomSummary};
 use crate::host::net::random_hex;
 
@@ -57,7 +58,7 @@ impl Rooms {
                 overview.clone(),
             ) {
                 Ok(handle) => drop(handles.insert(code, handle)),
-                Err(why) => overview.warn(&store.unrestored(&code, &why)),
+                Err(why) => overview.warn(&store.unrestored(&code, &why.text)),
             }
         }
         Ok((
@@ -66,12 +67,14 @@ impl Rooms {
         ))
     }
 
-    pub(super) fn find(&self, code: &str) -> Result<RoomHandle, String> {
+    pub(super) fn find(&self, code: &str) -> Result<RoomHandle, Notice> {
         let handle = lock(&self.handles).get(&code.to_ascii_uppercase()).cloned();
-        handle.ok_or_else(|| format!("there is no room with the code `{code:.20}`"))
+        handle.ok_or_else(|| {
+            notice!("presenter.no-room"(code = format!("{code:.20}")), "there is no room with the code `{code}`")
+        })
     }
 
-    pub(super) fn apply(&self, files: &[File]) -> Result<Applied, String> {
+    pub(super) fn apply(&self, files: &[File]) -> Result<Applied, Notice> {
         let mut definitions = lock(&self.definitions);
         let (new, applied) = definitions.apply(files)?;
         if applied.created + applied.updated > 0 {
@@ -83,7 +86,7 @@ impl Rooms {
     }
 
     /// Removes a definition. Its rooms have their own copy.
-    pub(super) fn delete(&self, name: &str) -> Result<(), String> {
+    pub(super) fn delete(&self, name: &str) -> Result<(), Notice> {
         let mut definitions = lock(&self.definitions);
         let new = definitions.without(name)?;
         self.store.save_definitions(&new)?;
@@ -92,12 +95,12 @@ impl Rooms {
         Ok(())
     }
 
-    pub(super) fn text(&self, name: &str, revision: Option<u64>) -> Result<String, String> {
+    pub(super) fn text(&self, name: &str, revision: Option<u64>) -> Result<String, Notice> {
         lock(&self.definitions).text(name, revision)
     }
 
     /// The rooms of this definition that have not stopped.
-    pub(super) fn running(&self, definition: &str) -> Result<RunningRooms, String> {
+    pub(super) fn running(&self, definition: &str) -> Result<RunningRooms, Notice> {
         let newest = lock(&self.definitions).source(definition)?;
         let mut running = RunningRooms::default();
         let mut current = Vec::new();
@@ -123,7 +126,7 @@ impl Rooms {
         definition: Option<&str>,
         revision: Option<u64>,
         name: Option<&str>,
-    ) -> Result<String, String> {
+    ) -> Result<String, Notice> {
         // Held until the end, so that two rooms that start at once can't get the same name or code.
         let definitions = lock(&self.definitions);
         let program = match definition {
@@ -132,7 +135,10 @@ impl Rooms {
         };
         let rooms = self.overview.rooms();
         if rooms.len() >= ROOMS {
-            return Err(format!("too many rooms: the limit is {ROOMS}, so remove a stopped room with `steer`"));
+            return Err(notice!(
+                "presenter.too-many-rooms"(limit = ROOMS),
+                "too many rooms: the limit is {limit}, so remove a stopped room with `steer`"
+            ));
         }
         let name = match name.map(str::trim) {
             None | Some("") => default_name(&program, &rooms),
@@ -162,7 +168,7 @@ impl Rooms {
     }
 
     /// The file goes last, because the room saves it again if somebody joins.
-    pub(super) fn remove(&self, code: &str) -> Result<(), String> {
+    pub(super) fn remove(&self, code: &str) -> Result<(), Notice> {
         let _turn = lock(&self.definitions);
         let handle = self.find(code)?;
         let code = code.to_ascii_uppercase();

@@ -18,6 +18,7 @@ use super::address::Location;
 use super::push::{self, Latest};
 use super::room_thread::{Role, RoomHandle};
 use super::{RoomServer, commands, limits};
+use crate::addons::room::notice::notice;
 use crate::addons::room::wire::{self, Bye, ByeReason, Hello, PROTOCOL, Push};
 
 /// A room stores the token of each participant, so a client must not choose a long one.
@@ -67,26 +68,27 @@ fn identify(server: &RoomServer, offered: &[&str], code: Option<&str>, from: Loc
             "the server runs a different version: reload the page, or use the same CLI version as the server",
         ));
     }
-    let room = code.map(|code| server.rooms.find(code)).transpose().map_err(|why| Bye::new(ByeReason::NoRoom, why))?;
+    let room =
+        code.map(|code| server.rooms.find(code)).transpose().map_err(|why| Bye::new(ByeReason::NoRoom, why.text))?;
     let credential = offered.iter().find_map(|name| name.split_once('.'));
     let role = match credential {
         Some(("key", key)) if server.access.is_key(key) => Role::Presenter,
         Some(("ticket", ticket)) if server.access.redeem(ticket, from) => Role::Presenter,
         Some(("ticket", _)) => {
-            return Err(Bye::new(
-                ByeReason::WrongKey,
+            return Err(Bye::wrong_key(notice!(
+                "presenter.link-used"(),
                 "this link has already been used, has expired, or works only on the server's computer: run `steer \
-                 --link` for a new one",
-            ));
+                 --link` for a new one"
+            )));
         }
         Some(("participant", token)) if room.is_some() && (1..=TOKEN_LENGTH).contains(&token.len()) => {
             Role::Participant(token.to_string())
         }
         None if room.is_some() => Role::Screen,
         Some(("key", _)) => {
-            return Err(Bye::new(ByeReason::WrongKey, "wrong presenter key for this server"));
+            return Err(Bye::wrong_key(notice!("presenter.wrong-key"(), "wrong presenter key for this server")));
         }
-        _ => return Err(Bye::new(ByeReason::WrongKey, "this requires the presenter key")),
+        _ => return Err(Bye::wrong_key(notice!("presenter.needs-key"(), "this requires the presenter key"))),
     };
     Ok(Client { role, room, has_ticket: matches!(credential, Some(("ticket", _))) })
 }
@@ -139,7 +141,7 @@ async fn exchange_messages(
     socket: &mut WebSocket,
 ) -> Result<Infallible, Option<Bye>> {
     let mut latest = match &client.room {
-        Some(room) => room.join(client.role.clone()).await.map_err(|why| Bye::new(ByeReason::Closed, why))?,
+        Some(room) => room.join(client.role.clone()).await.map_err(|why| Bye::new(ByeReason::Closed, why.text))?,
         None => server.rooms.overview.subscribe(),
     };
     send(server, socket, push::text(&Push::Hello(hello(server, client)))).await?;

@@ -100,7 +100,9 @@ fn a_removed_definition_stays_removed_and_its_room_goes_on() {
     apply(&rooms, "num_nodes = 3");
     let room = rooms.find(&rooms.start(Some("mine"), None, None).unwrap()).unwrap();
     rooms.delete("mine").unwrap();
-    assert!(rooms.start(Some("mine"), None, None).is_err_and(|why| why.contains("unknown scenario or lecture `mine`")));
+    assert!(
+        rooms.start(Some("mine"), None, None).is_err_and(|why| why.text.contains("unknown scenario or lecture `mine`"))
+    );
     runtime().block_on(room.ask(Role::Presenter, |room| open(room, 0))).unwrap();
     room.end();
     drop(rooms);
@@ -127,7 +129,7 @@ fn a_panic_is_recorded_and_undone_and_the_rest_of_its_batch_counts() {
             async { drop(blocked) }
         )
     });
-    let error = panicked.unwrap_err();
+    let error = panicked.unwrap_err().text;
     assert!(before.is_ok() && after.unwrap()["part"] == 1 && error.contains("on purpose"), "{error}");
     let overview = running.server.rooms.overview.subscribe().borrow().messages[0].clone().unwrap();
     assert!(overview.to_text().unwrap().contains("on purpose"));

@@ -93,7 +93,7 @@ fn describe_request(request: &RequestSummary, prefix: &str) -> [Paragraph; 3] {
     [format!("{prefix}{}", outcome(request)).bold(), format!("Sent at {}, {end}", Time(request.at)).into(), "".into()]
 }
 
-fn describe_message(RequestMessage { at, from, to, text, fate, has_arrived }: &RequestMessage) -> Vec<Paragraph> {
+fn describe_message(RequestMessage { at, from, to, text, fate, has_arrived, .. }: &RequestMessage) -> Vec<Paragraph> {
     let heading = format!("{} {from} → {to}, {fate}", Time(*at));
     match has_arrived {
         _ if from.is_empty() => vec![text.clone().yellow()],

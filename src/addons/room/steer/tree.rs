@@ -95,7 +95,7 @@ pub(super) struct Tree {
 
 impl Tree {
     pub(super) fn rows<'a>(&self, overview: &'a Overview) -> Vec<Row<'a>> {
-        let Overview { definitions, shipped, rooms, warnings } = overview;
+        let Overview { definitions, shipped, rooms, warnings, .. } = overview;
         let mut roots = Vec::new();
         if !warnings.is_empty() {
             roots.push(branch("Warnings", &format!("({})", warnings.len()), Item::Warnings(warnings), vec![]));

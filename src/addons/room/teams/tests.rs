@@ -245,11 +245,11 @@ fn a_round_waits_for_each_connected_member_and_keeps_its_secret() {
     let cluster = election();
     let mut teams = class(&cluster, 10);
     teams.hold(7, &cluster, 0, cluster.steps(), false).expect("a round");
-    assert_eq!(teams.decide("1", 6, true), Err("this round is over".into()));
+    assert_eq!(teams.decide("1", 6, true).unwrap_err().text, "this round is over");
     for stranger in ["0", "unknown"] {
-        assert_eq!(teams.decide(stranger, 7, true), Err("your team has nothing to decide in this round".into()));
+        assert_eq!(teams.decide(stranger, 7, true).unwrap_err().text, "your team has nothing to decide in this round");
     }
-    assert_eq!(teams.skip("n1"), Err("this node has nothing to decide: skip one of n2, n3, n4, n5".into()));
+    assert_eq!(teams.skip("n1").unwrap_err().text, "this node has nothing to decide: skip one of n2, n3, n4, n5");
     for (token, yes) in [("1", true), ("1", false), ("6", true), ("2", true)] {
         teams.decide(token, 7, yes).expect("a member");
     }
@@ -275,7 +275,7 @@ fn a_round_waits_for_each_connected_member_and_keeps_its_secret() {
 #[test]
 fn only_raft_has_teams() {
     let other = story("paxos_round");
-    assert!(Teams::new(&other, []).is_err_and(|why| why.starts_with("teams can only play Raft")));
+    assert!(Teams::new(&other, []).is_err_and(|why| why.text.starts_with("teams can only play Raft")));
     let mut teams = class(&election(), 5);
     assert_eq!(teams.hold(1, &other, 0, other.steps(), false), None);
     assert!(teams.join("late") && !teams.plays("0") && teams.team("late").is_none());

@@ -156,7 +156,7 @@ fn a_script_without_sentences_is_cut_at_its_news() {
 #[test]
 fn a_run_takes_a_limited_number_of_steps() {
     let mut show = crate::addons::room::show::Show::class().expect("a cluster");
-    let mut inject = |step| show.inject(step, u64::MAX);
+    let mut inject = |step| show.inject(step, u64::MAX).map_err(|why| why.text);
     assert!(["pause n1", "resume n1"].into_iter().cycle().take(5_000).all(|step| inject(step).is_ok()));
     assert_eq!(
         inject("pause n1"),

@@ -60,7 +60,7 @@ fn playing(text: &str) -> Room {
 }
 
 pub(super) fn send(room: &mut Room, sender: Sender<'_>, command: Value) -> Result<Value, String> {
-    room.command(sender, serde_json::from_value(command).expect("a command"))
+    room.command(sender, serde_json::from_value(command).expect("a command")).map_err(|why| why.text)
 }
 
 #[track_caller]

@@ -1,6 +1,10 @@
 //! What a client can ask of a room server, and the results that are more than a text.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
+
+use super::TextKind;
 
 /// A message of a client.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -146,6 +150,9 @@ pub(crate) struct Applied {
     pub updated: usize,
     pub unchanged: usize,
     pub warnings: Vec<String>,
+    /// By the index of the warning. Those of parsers have none.
+    #[serde(default, rename = "warningKinds", skip_serializing_if = "BTreeMap::is_empty")]
+    pub warning_kinds: BTreeMap<usize, TextKind>,
 }
 
 /// The result of `start`.
@@ -175,9 +182,32 @@ pub(crate) struct RequestMessage {
     pub from: String,
     pub to: String,
     pub text: String,
+    /// Only for the note.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub text_kind: Option<TextKind>,
+    /// What `text` says about a message, for translations.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub content: Option<MessageContent>,
     /// What has become of it, in English.
     pub fate: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fate_kind: Option<TextKind>,
     /// False if it is lost, and missing while it is on its way.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub has_arrived: Option<bool>,
+}
+
+/// The parts of the text of a `RequestMessage`.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct MessageContent {
+    pub protocol: String,
+    pub kind: String,
+    pub is_duplicate: bool,
+    /// Only for a message from or to a client, which shows this in place of its fields.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub label: Option<String>,
+    /// Each with its name and its value.
+    pub fields: Vec<(String, String)>,
 }

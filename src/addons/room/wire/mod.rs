@@ -30,13 +30,16 @@ mod teams;
 mod typescript_tests;
 
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 pub(crate) use commands::*;
 pub(crate) use overview::*;
 pub(crate) use room::*;
 pub(crate) use scene::*;
 pub(crate) use teams::*;
+
+use super::notice::Notice;
+use crate::protocol::Values;
 
 /// The version of these messages. `www/addons/room/connection.js` offers the same. A new version disconnects every
 /// phone that is open during an upgrade, so don't raise it for a field that an older page can ignore.
@@ -95,6 +98,24 @@ pub(crate) enum Role {
     Presenter,
 }
 
+/// What an English text beside it says, as data for translations. Kinds and values can change with any release, and
+/// earlier releases send none, so a page falls back to the English.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct TextKind {
+    /// Selects the sentence: `room.poll-closed`, or the kind of a step's refusal.
+    pub kind: String,
+    /// What the sentence names.
+    #[cfg_attr(test, ts(type = "Record<string, string | number | boolean>"))]
+    pub values: Value,
+}
+
+impl TextKind {
+    pub(crate) fn new(kind: &str, values: &Values) -> TextKind {
+        TextKind { kind: kind.to_string(), values: json!(values) }
+    }
+}
+
 /// The answer to a `Request`. It comes after the effect is on disk, and after the states that show it.
 #[derive(Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -108,13 +129,17 @@ pub(crate) struct Reply {
     /// One sentence.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<String>,
+    #[serde(rename = "errorKind", skip_serializing_if = "Option::is_none")]
+    pub error_kind: Option<TextKind>,
 }
 
 impl Reply {
-    pub(crate) fn new(id: u64, outcome: Result<Value, String>) -> Reply {
+    pub(crate) fn new(id: u64, outcome: Result<Value, Notice>) -> Reply {
         match outcome {
-            Ok(result) => Reply { id, result: Some(result).filter(|result| !result.is_null()), error: None },
-            Err(error) => Reply { id, result: None, error: Some(error) },
+            Ok(result) => {
+                Reply { id, result: Some(result).filter(|result| !result.is_null()), error: None, error_kind: None }
+            }
+            Err(Notice { text, kind }) => Reply { id, result: None, error: Some(text), error_kind: Some(kind) },
         }
     }
 
@@ -132,11 +157,18 @@ pub(crate) struct Bye {
     /// One sentence, in English.
     #[serde(default)]
     pub text: String,
+    /// Only for `wrong-key`, which has several causes.
+    #[serde(rename = "textKind", skip_serializing_if = "Option::is_none")]
+    pub text_kind: Option<TextKind>,
 }
 
 impl Bye {
     pub(crate) fn new(reason: ByeReason, text: impl Into<String>) -> Bye {
-        Bye { reason, text: text.into() }
+        Bye { reason, text: text.into(), text_kind: None }
+    }
+
+    pub(crate) fn wrong_key(Notice { text, kind }: Notice) -> Bye {
+        Bye { reason: ByeReason::WrongKey, text, text_kind: Some(kind) }
     }
 }
 

@@ -5,6 +5,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::TextKind;
 use super::room::{InjectedStep, RoomState};
 
 /// For presenters on the socket without a room.
@@ -17,6 +18,9 @@ pub(crate) struct Overview {
     pub rooms: Vec<RoomSummary>,
     /// Such as a damaged file that was set aside.
     pub warnings: Vec<String>,
+    /// One for each warning.
+    #[serde(default, rename = "warningKinds")]
+    pub warning_kinds: Vec<TextKind>,
 }
 
 /// What a file defines. The room server stores this.
@@ -90,6 +94,8 @@ pub(crate) struct RoomSummary {
     pub joined: usize,
     /// `part 2 of 9, scene 3`
     pub place: String,
+    #[serde(rename = "placeKind", skip_serializing_if = "Option::is_none")]
+    pub place_kind: Option<TextKind>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sentence: Option<String>,
     /// What the protocol calls an epoch.
@@ -98,6 +104,12 @@ pub(crate) struct RoomSummary {
     /// Why the script has stopped, or which guarantee is broken.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failure: Option<String>,
+    /// The name of that guarantee, for translations.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub broken: Option<String>,
+    /// How it is broken, for translations.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub violation: Option<TextKind>,
     pub now: u64,
     pub nodes: Vec<NodeSummary>,
     pub steps: Vec<InjectedStep>,

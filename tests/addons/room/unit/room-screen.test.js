@@ -5,10 +5,11 @@ import { test } from 'node:test';
 import { keyName, partActions } from '../../../../www/teaching/lecture/actions.js';
 import { nextText, partText } from '../../../../www/teaching/lecture/presenter.js';
 import { forwardAction, screenActions } from '../../../../www/addons/room/screen-actions.js';
-import { failureText, joinAddress, placeText, statusText, titleOf } from '../../../../www/addons/room/screen-page.js';
+import { joinAddress, placeText, statusText, titleOf } from '../../../../www/addons/room/screen-page.js';
 import { barsOf, paintBars } from '../../../../www/addons/room/screen-poll.js';
 import { animate } from '../../../../www/views/stage/animation.js';
 import { layoutScene } from '../../../../www/views/stage/layout.js';
+import { failureText } from '../../../../www/addons/room/server-text.js';
 import { drawPicture } from '../../../../www/views/stage/picture.js';
 import { ENGLISH, loadLanguage } from '../../../../www/core/texts/languages.js';
 import { isLocal } from '../../../../www/core/widgets/qr-image.js';
@@ -133,9 +134,9 @@ test('the lines below the figure say where the room is, and what the class does'
 test('a broken guarantee is told in the language of the page', async () => {
   const failure = 'election-safety is broken: two lead.';
   const broken = 'election-safety';
-  assert.equal(failureText(failure, broken, ENGLISH), failure);
+  assert.equal(failureText({ failure, broken }, ENGLISH), failure);
   if (isTranslated('de', ...CAPTIONS)) {
-    assert.equal(failureText(failure, broken, german), 'Die Garantie „election safety“ ist verletzt.');
+    assert.equal(failureText({ failure, broken }, german), 'Die Garantie „election safety“ ist verletzt.');
   }
 });
 

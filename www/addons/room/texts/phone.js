@@ -23,7 +23,7 @@ export const phoneTexts = defineMessages('room-phone', {
     sending: 'Sending…',
     waiting: 'Not sent yet. Your answer will be sent when the connection is back.',
     arrived: '✓ Your answer has arrived. You can still change it.',
-    /** The reason comes from the room server, in English. */
+    /** The reason is a clause from the catalog room-server. */
     refused: 'Your choice was not counted: {reason}.',
     closed: 'The poll is closed, and your answer counts.',
     late: 'Your answer did not arrive in time.',

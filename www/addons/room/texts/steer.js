@@ -1,4 +1,4 @@
-// The words of the presenter's start page. What the room server words for `raft-playground steer` stays English.
+// The words of the presenter's start page.
 
 import { defineMessages } from '#messages';
 
@@ -133,4 +133,6 @@ export const steerTexts = defineMessages('room-steer', {
     message: 'message',
     fate: 'fate',
   },
+  /** A message in that table: its kind, and its fields or its command. */
+  message: '{kind}{isDuplicate, select, true { (duplicate)} other {}}: {details}',
 });

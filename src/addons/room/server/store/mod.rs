@@ -23,6 +23,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use crate::addons::room::definitions::{Definitions, sha256_hex};
+use crate::addons::room::notice::{Notice, notice};
 use crate::host::net::random_hex;
 use crate::host::private_files::{self as files, Lock};
 pub(in crate::addons::room) use announcement::{Address, Announcement};
@@ -48,7 +49,7 @@ pub(in crate::addons::room) struct Loaded<Room> {
     pub(in crate::addons::room) definitions: Definitions,
     /// By their codes.
     pub(in crate::addons::room) rooms: Vec<(String, Room)>,
-    pub(in crate::addons::room) warnings: Vec<String>,
+    pub(in crate::addons::room) warnings: Vec<Notice>,
 }
 
 /// All formats keep this form, so that a newer file can be told from a damaged one.
@@ -118,7 +119,7 @@ impl Store {
             damaged.push(key_file.clone());
         }
         for path in damaged {
-            warnings.push(set_aside(&path)? + if path == key_file { ", using a new presenter key" } else { "" });
+            warnings.push(set_aside(&path, path == key_file)?);
         }
         files::create_folder(&rooms_folder).map_err(unusable)?;
         [&store.folder, &rooms_folder].into_iter().for_each(|folder| files::remove_partial(folder));
@@ -126,14 +127,14 @@ impl Store {
             Some(key) => files::keep_private(&key_file, 0o600).map(|()| key).map_err(unusable)?,
             None => {
                 let key = key_of(&random_hex(20));
-                write(&key_file, format!("{key}\n").as_bytes()).map(|()| key)?
+                write(&key_file, format!("{key}\n").as_bytes()).map(|()| key).map_err(|why| why.text)?
             }
         };
         Ok((store, Loaded { key, definitions, rooms, warnings }))
     }
 
     /// When this returns, the definitions are on disk. After an error, the old or the new ones are, whole.
-    pub(in crate::addons::room) fn save_definitions(&self, definitions: &Definitions) -> Result<(), String> {
+    pub(in crate::addons::room) fn save_definitions(&self, definitions: &Definitions) -> Result<(), Notice> {
         save(&self.folder.join(DEFINITIONS_FILE), definitions, definitions.oldest_format())
     }
 
@@ -143,13 +144,18 @@ impl Store {
         code: &str,
         room: &impl Serialize,
         format: u64,
-    ) -> Result<(), String> {
+    ) -> Result<(), Notice> {
         save(&self.room_file(code), room, format)
     }
 
-    pub(in crate::addons::room) fn remove_room(&self, code: &str) -> Result<(), String> {
+    pub(in crate::addons::room) fn remove_room(&self, code: &str) -> Result<(), Notice> {
         let path = self.room_file(code);
-        files::remove(&path).map_err(|error| format!("cannot remove {}: {}", path.display(), cause(&error)))
+        files::remove(&path).map_err(|error| {
+            notice!(
+                "presenter.cannot-remove"(path = path.display().to_string(), error = cause(&error)),
+                "cannot remove {path}: {error}"
+            )
+        })
     }
 
     /// Also true for a room that does not run.
@@ -163,7 +169,7 @@ impl Store {
     }
 
     /// The warning about a room whose file is whole, but cannot be restored.
-    pub(in crate::addons::room) fn unrestored(&self, code: &str, why: &str) -> String {
+    pub(in crate::addons::room) fn unrestored(&self, code: &str, why: &str) -> Notice {
         left_out(code, &other_version(&self.room_file(code), why))
     }
 
@@ -218,34 +224,52 @@ fn other_version(path: &Path, why: &str) -> String {
     format!("{} is intact, but this version cannot open it ({why}): {advice}", path.display())
 }
 
-fn left_out(code: &str, why: &str) -> String {
-    format!("skipped room {code} and left its file unchanged: {why}")
+fn left_out(code: &str, why: &str) -> Notice {
+    notice!(
+        "presenter.room-skipped"(code = code.to_string(), error = why.to_string()),
+        "skipped room {code} and left its file unchanged: {error}"
+    )
 }
 
-fn save(path: &Path, state: &impl Serialize, format: u64) -> Result<(), String> {
+fn save(path: &Path, state: &impl Serialize, format: u64) -> Result<(), Notice> {
     let state = &serde_json::value::to_raw_value(state).expect("the state is plain data");
     let stored = Stored { format, sha256: &sha256_hex(&format!("{format} {state}")), state };
     write(path, &serde_json::to_vec(&stored).expect("the state is plain data"))
 }
 
-fn write(path: &Path, bytes: &[u8]) -> Result<(), String> {
+fn write(path: &Path, bytes: &[u8]) -> Result<(), Notice> {
     files::replace(path, bytes).map(drop).map_err(|error| cannot_save(path, &error))
 }
 
-fn cannot_save(path: &Path, error: &io::Error) -> String {
-    let is_full = matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded);
-    let advice = if is_full { "free some disk space" } else { "fix the problem" };
-    format!("cannot save {} ({}): {advice} and try again", path.display(), cause(error))
+fn cannot_save(path: &Path, error: &io::Error) -> Notice {
+    let path = path.display().to_string();
+    if matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) {
+        return notice!(
+            "presenter.disk-full"(path),
+            "cannot save {path} (the disk is full): free some disk space and try again"
+        );
+    }
+    notice!(
+        "presenter.cannot-save"(path, error = cause(error)),
+        "cannot save {path} ({error}): fix the problem and try again"
+    )
 }
 
 /// Returns the warning.
-fn set_aside(path: &Path) -> Result<String, String> {
-    let shown = path.display();
+fn set_aside(path: &Path, is_key: bool) -> Result<Notice, String> {
+    let shown = path.display().to_string();
     let name = path.file_name().unwrap_or_default().display();
     let free = (1..).map(|number| format!("{name}.damaged-{number}")).find(|name| !path.with_file_name(name).exists());
     let free = free.expect("a folder has fewer files than there are numbers");
     match fs::rename(path, path.with_file_name(&free)) {
-        Ok(()) => Ok(format!("{shown} is damaged: renamed it to {free} and continued without it")),
+        Ok(()) if is_key => Ok(notice!(
+            "presenter.key-damaged"(path = shown, name = free),
+            "{path} is damaged: renamed it to {name} and continued without it, using a new presenter key"
+        )),
+        Ok(()) => Ok(notice!(
+            "presenter.file-damaged"(path = shown, name = free),
+            "{path} is damaged: renamed it to {name} and continued without it"
+        )),
         Err(error) => Err(format!("{shown} is damaged and cannot be renamed: {}", cause(&error))),
     }
 }

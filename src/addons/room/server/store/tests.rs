@@ -15,7 +15,7 @@ fn open(folder: &Path) -> Result<(Store, Loaded<String>), String> {
 fn filled() -> (TempDir, String) {
     let folder = TempDir::new().unwrap();
     let (store, loaded) = open(folder.path()).unwrap();
-    assert_eq!(loaded.warnings, [""; 0]);
+    assert_eq!(loaded.warnings, []);
     let (definitions, _) = loaded.definitions.apply(&[File { name: "mine".into(), text: "seed = 2".into() }]).unwrap();
     store.save_definitions(&definitions).unwrap();
     for (code, room) in [("BBBB", "old"), ("BBBB", "second"), ("AAAA", "first"), ("CCCC", "gone")] {
@@ -79,10 +79,10 @@ fn a_damaged_file_is_kept_aside_and_the_rest_lives_on() {
             let (_, loaded) = open(folder.path()).unwrap();
             assert_eq!(kept(&loaded, &key), [0, 1, 2, 3].map(|each| each != at), "{name} {number}");
             let aside = format!("{name}.damaged-{number}");
-            assert!(matches!(&loaded.warnings[..], [only] if only.contains(aside.trim_start_matches("rooms/"))));
+            assert!(matches!(&loaded.warnings[..], [only] if only.text.contains(aside.trim_start_matches("rooms/"))));
             assert_eq!(fs::read(folder.path().join(aside)).unwrap(), bytes);
         }
-        assert_eq!(open(folder.path()).unwrap().1.warnings, [""; 0]);
+        assert_eq!(open(folder.path()).unwrap().1.warnings, []);
     }
 }
 
@@ -93,7 +93,7 @@ fn a_damaged_format_number_is_no_newer_format() {
     fs::write(&path, fs::read_to_string(&path).unwrap().replacen(r#""format":1"#, r#""format":9"#, 1)).unwrap();
     let (_, loaded) = open(folder.path()).unwrap();
     assert_eq!(kept(&loaded, &key), [true, false, true, true]);
-    assert!(matches!(&loaded.warnings[..], [only] if only.contains("is damaged")));
+    assert!(matches!(&loaded.warnings[..], [only] if only.text.contains("is damaged")));
 }
 
 #[test]
@@ -125,7 +125,9 @@ fn a_whole_file_of_another_version_stays_where_it_is() {
         let before = contents(folder.path());
         let (_, loaded) = open(folder.path()).unwrap();
         assert_eq!((kept(&loaded, &key), contents(folder.path())), ([true, true, false, true], before));
-        assert!(matches!(&loaded.warnings[..], [only] if only.contains("skipped room AAAA") && only.contains(why)));
+        assert!(
+            matches!(&loaded.warnings[..], [only] if only.text.contains("skipped room AAAA") && only.text.contains(why))
+        );
 
         fs::write(folder.path().join(DEFINITIONS_FILE), &text).unwrap();
         fs::write(folder.path().join(KEY_FILE), "of another form").unwrap();
@@ -146,7 +148,7 @@ fn a_full_disk_is_one_sentence_and_leaves_the_old_file_whole() {
     let path = folder.path().join(DEFINITIONS_FILE);
     let fill = |mut file: &fs::File| file.write_all(b"{\"form").and_then(|()| fs::write("/dev/full", "at"));
     let why = cannot_save(&path, &files::replace_with(&path, fill).err().unwrap());
-    assert!(why.ends_with("definitions.json (the disk is full): free some disk space and try again"));
+    assert!(why.text.ends_with("definitions.json (the disk is full): free some disk space and try again"));
     assert_eq!(contents(folder.path()), before);
 }
 
