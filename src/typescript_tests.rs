@@ -18,7 +18,7 @@ use crate::playground::view::{CheckCard, Difference, MessageDetails, NodeDetails
 use crate::playground::why::{Answer, Candidacy, Explained};
 use crate::playground::{LinearizabilityReport, ProtocolCard};
 use crate::protocol::Bug;
-use crate::protocol::view::{LabelContent, Vocabulary};
+use crate::protocol::view::{LabelContent, Phrase, Vocabulary};
 use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
 use crate::story::hints::Hint;
 use crate::story::lecture::for_page::PreparedLecture;
@@ -31,7 +31,7 @@ type Results = (
     (Story, ScriptPosition, GradedQuestion, GoalCard, Exercise, Strip, BranchCard, Difference, LoggedEvent),
     (Bug, FuzzerStatus, ExploreOptions, ExploreStatus, LinearizabilityReport, crate::check::Gap),
     (Explained, ExplainedQuestion, Outline, PreparedLecture, crate::story::Scene, TestOutline, TestScene),
-    (NodeDetails, ClusterActivity, LabelContent<'static>, ScenePointers, Hint, WriteCount),
+    (NodeDetails, ClusterActivity, LabelContent<'static>, Phrase, ScenePointers, Hint, WriteCount),
 );
 
 const HEADER: &str = "\
@@ -66,6 +66,8 @@ export interface SlotRun {
 export interface MessageCard {
   /** What `label` stands for, for the page. */
   content?: LabelContent;
+  /** What `label` says. */
+  phrase?: Phrase;
 }
 
 export interface RunningRequest {
@@ -78,6 +80,40 @@ export interface AnsweredRequest {
   content?: LabelContent;
   /** What `answer` stands for, for the page. */
   outcome?: LabelContent;
+  /** What `answer` says. */
+  phrase?: Phrase;
+}
+
+export interface Fact {
+  /** What `value` stands for, for the page, if it lists members. */
+  content?: LabelContent;
+  /** What each item of `value` says. */
+  phrases?: Array<Phrase>;
+}
+
+export interface Claim {
+  /** What `value` says. */
+  phrase?: Phrase;
+}
+
+export interface Gap {
+  /** What `text` says beyond `cause`. */
+  phrase?: Phrase;
+}
+
+export interface ClientRequest {
+  /** What `answer` says. */
+  phrase?: Phrase;
+}
+
+export interface KeyReport {
+  /** What each sentence of `why` says. */
+  phrases?: Array<Phrase>;
+}
+
+export interface LinearizabilityReport {
+  /** What `not_guaranteed_because` says. */
+  phrase?: Phrase;
 }
 
 export interface ViolationCard {

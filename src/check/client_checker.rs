@@ -12,6 +12,7 @@ use super::gap::{Gap, Gaps};
 use super::linearizability::{MAX_STATES, OnlineChecker, Op};
 use super::violation::CheckInfo;
 use crate::kv::{KvError, Outcome, Read, Request, error_kind, outcome_text};
+use crate::protocol::view::phrase;
 use crate::protocol::{Answer, Protocol, Sentence, violation};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
@@ -100,9 +101,8 @@ impl ClientChecker {
     ) -> Result<(), Sentence> {
         if let Some(why) = cluster.why_not_linearizable() {
             self.disable();
-            let when = if is_start { "" } else { " after a change of the options" };
-            let text = format!("Linearizability is not checked{when}, because {why}.");
-            gaps.add(LINEARIZABILITY, Gap::NOT_PROMISED, &text);
+            let template = if is_start { phrase::UNCHECKED } else { phrase::NO_LONGER_CHECKED };
+            gaps.add(LINEARIZABILITY, Gap::NOT_PROMISED, &template.write(&[&why]));
             return Ok(());
         }
         if is_start && has_initial_entries(cluster) {

@@ -9,7 +9,8 @@ use super::client_checker::{ClientChecker, LINEARIZABILITY, LINEARIZABILITY_CHEC
 use super::gap::{Gap, Gaps};
 use super::violation::{CheckInfo, Violation};
 use super::violation_kind::ViolationKind;
-use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, NodeName, Protocol, Sentence, node_id, violation};
+use crate::protocol::view::Phrase;
+use crate::protocol::{Claim, Contradiction, Invariant, NodeChange, Protocol, fact, node_id, violation};
 use crate::rng::StableHasher;
 use crate::sim::{Cluster, SimEvent, StepEvent};
 use crate::types::NodeId;
@@ -94,13 +95,6 @@ impl<P: Protocol> InvariantChecker<P> {
         if self.violation_kind(invariant).is_none() {
             self.violation_kinds.push((invariant, kind));
         }
-    }
-
-    /// Keeps the kind of a `violation!`, and returns its text.
-    fn write_violation(&mut self, invariant: &'static str, sentence: &Sentence, name_of: NodeName<'_>) -> String {
-        let (kind, values, text) = sentence.write(name_of);
-        self.keep_kind(invariant, ViolationKind { kind, values });
-        text
     }
 
     /// Stops checking an invariant, since one violation usually causes many more.
@@ -200,7 +194,8 @@ impl<P: Protocol> InvariantChecker<P> {
             && let Err(sentence) = clients.check(cluster, &mut self.gaps)
         {
             let checks = clients.checks();
-            let text = self.write_violation(LINEARIZABILITY, &sentence, &node_id);
+            let (kind, values, text) = sentence.write(&node_id);
+            self.keep_kind(LINEARIZABILITY, ViolationKind { kind, values, claims: Vec::new() });
             return Err(Violation::new(LINEARIZABILITY_CHECK, text, checks, cluster));
         }
         Ok(())
@@ -211,8 +206,11 @@ impl<P: Protocol> InvariantChecker<P> {
         for event in cluster.events() {
             if let StepEvent::Sim(SimEvent::Panicked(node, message, _)) = event {
                 let sentence = violation!("panics"(node, message = message.to_string()), "{node} panics: {message}");
-                let text = self.write_violation(NO_PANIC, &sentence, &|id| P::node_name(cluster.config(), id));
-                let claims = vec![Claim { node: Some(*node), slot: None, value: "panics".to_string() }];
+                let (kind, values, text) = sentence.write(&|id| P::node_name(cluster.config(), id));
+                let (phrase, value) = Phrase::with_text(&fact!("panics"(), "panics"));
+                self.keep_kind(NO_PANIC, ViolationKind { kind, values, claims: vec![phrase] });
+
+                let claims = vec![Claim { node: Some(*node), slot: None, value }];
                 // This check runs once per step.
                 let checks = cluster.steps();
                 return Err(Violation { claims, ..Violation::new(NO_PANIC_CHECK, text, checks, cluster) });

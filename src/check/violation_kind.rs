@@ -7,6 +7,7 @@ use std::cell::Cell;
 
 use serde::Serialize;
 
+use crate::protocol::view::Phrase;
 use crate::protocol::{Invariant, NodeChange, Protocol, StepActivity, StepContext, Values};
 use crate::types::{ClientId, NodeId};
 
@@ -19,6 +20,9 @@ pub(crate) struct ViolationKind {
     /// What the sentence names.
     #[cfg_attr(test, ts(type = "Record<string, string | number | boolean>"))]
     pub(crate) values: Values,
+    /// One for each claim of the violation.
+    #[serde(skip)]
+    pub(crate) claims: Vec<Phrase>,
 }
 
 impl ViolationKind {
@@ -44,8 +48,10 @@ struct Listener<'a, P: Protocol> {
 }
 
 impl<P: Protocol> StepContext<P> for Listener<'_, P> {
-    fn report_kind(&self, kind: &'static str, values: Values) {
-        self.reported.set(Some(ViolationKind { kind, values }));
+    fn report_kinds(&self, kinds: Vec<(&'static str, Values)>) {
+        let mut phrases = kinds.into_iter().map(|(kind, values)| Phrase { kind, values });
+        let Some(Phrase { kind, values }) = phrases.next() else { return };
+        self.reported.set(Some(ViolationKind { kind, values, claims: phrases.collect() }));
     }
 
     fn config(&self) -> &P::Config {

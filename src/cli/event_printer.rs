@@ -50,6 +50,17 @@ pub(crate) struct PrintOptions {
     pub(crate) json: bool,
 }
 
+/// Removes the values that repeat the store's answer in parts. A run must give the same trace in every release with
+/// this format, and the earlier ones didn't have those values.
+pub(super) fn without_answer_parts(mut event: LoggedEvent) -> LoggedEvent {
+    event.values.remove("error");
+    if event.values.get("result").is_some() {
+        event.values.remove("command");
+        event.values.remove("outcome");
+    }
+    event
+}
+
 impl EventPrinter {
     pub(crate) fn new(cluster: &Playground, PrintOptions { all, json }: PrintOptions) -> EventPrinter {
         let nodes = cluster.view(None).nodes;
@@ -69,7 +80,7 @@ impl EventPrinter {
                 continue;
             }
             if self.json {
-                println!("{}", serde_json::to_string(&event).expect("an event is plain data"));
+                println!("{}", serde_json::to_string(&without_answer_parts(event)).expect("an event is plain data"));
                 continue;
             }
             let name = line.who.map(|process| format!("[{}]", self.name_of(process))).unwrap_or_default();

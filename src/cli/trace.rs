@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::cli::event_printer::without_answer_parts;
 use crate::host::output::OutputFile;
 use crate::playground::Playground;
 use crate::playground::view::{NodeCard, WINDOW};
@@ -70,7 +71,7 @@ impl Trace {
         let changed = self.update_nodes(cluster);
         let events = cluster.logged_events(self.last_event);
         self.last_event = events.last().map_or(self.last_event, |event| event.line.number);
-        line["events"] = json!(events);
+        line["events"] = events.into_iter().map(|event| json!(without_answer_parts(event))).collect();
         line["changed"] = Value::Object(changed);
         line["format"] = FORMAT.into();
         self.file.append(&format!("{line}\n"));

@@ -4,8 +4,11 @@ use serde::Serialize;
 
 use super::Playground;
 use crate::check::RunPosition;
-use crate::check::linearizability::{History, KeyVerdict, Op, Request, check_key, explain_in_store, places_by_key};
+use crate::check::linearizability::{
+    History, KeyVerdict, Op, Request, check_key, explain_in_store, explanation_text, places_by_key,
+};
 use crate::kv::Command;
+use crate::protocol::Sentence;
 use crate::types::{ClientId, Text};
 
 /// The requests of all clients up to a moment, and the verdict for each key.
@@ -64,8 +67,9 @@ pub struct KeyReport {
     pub why: Option<String>,
 }
 
-/// Checks the requests of a recorded run. `steps` limits the search for each key.
-pub(super) fn check(run: &Playground, steps: u64) -> LinearizabilityReport {
+/// Checks the requests of a recorded run. `steps` limits the search for each key. Also returns the sentences of
+/// each key's `why`, for which that public type has no field.
+pub(crate) fn check(run: &Playground, steps: u64) -> (LinearizabilityReport, Vec<Vec<Sentence>>) {
     let rows = run.requests();
     let mut history = History { requests: rows.iter().filter_map(|row| row.request()).collect() };
     let request = |row: &&crate::check::RequestRow| ClientRequest {
@@ -88,20 +92,22 @@ pub(super) fn check(run: &Playground, steps: u64) -> LinearizabilityReport {
             KeyVerdict::NotLinearizable(conflict) => ("not_linearizable", Vec::new(), conflict),
             KeyVerdict::Undecided => ("undecided", Vec::new(), Vec::new()),
         };
-        KeyReport {
+        let why = if conflict.is_empty() { Vec::new() } else { explain_in_store(&history, overwrites, &conflict) };
+        let report = KeyReport {
             requests: places.into_iter().filter(|index| *index < count).collect(),
             key,
             verdict,
             order: order.into_iter().filter(|index| *index < count).collect(),
-            why: (!conflict.is_empty()).then(|| explain_in_store(&history, overwrites, &conflict)),
+            why: (!why.is_empty()).then(|| explanation_text(&why)),
             conflict,
-        }
+        };
+        (report, why)
     };
     let reports = places_by_key(&history).into_iter().map(report);
-    let keys = reports.filter(|report| !report.requests.is_empty()).collect();
+    let (keys, sentences) = reports.filter(|(report, _)| !report.requests.is_empty()).unzip();
     let now = RunPosition { steps: run.steps(), at: run.moment().at };
     let not_guaranteed_because = run.why_not_linearizable();
-    LinearizabilityReport { now, requests, keys, not_guaranteed_because }
+    (LinearizabilityReport { now, requests, keys, not_guaranteed_because }, sentences)
 }
 
 /// The entries that disks had at the start, as writes of an unknown client with unknown outcomes.

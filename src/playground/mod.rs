@@ -18,7 +18,7 @@
 //! ```
 
 mod any_run;
-mod client_history;
+pub(crate) mod client_history;
 pub mod explain;
 mod explanations;
 mod explore;
@@ -422,7 +422,7 @@ impl Playground {
     /// for each key; see [`crate::check::linearizability`].
     #[doc(hidden)]
     pub fn check_linearizability(&self, steps: u64) -> LinearizabilityReport {
-        client_history::check(self, steps)
+        client_history::check(self, steps).0
     }
 
     /// The command in a slot of a node's log, for the shrinker. Always `None` in a build without searches.

@@ -4,7 +4,7 @@ use std::fmt::Arguments;
 
 use serde::Serialize;
 
-use super::{Protocol, Sentence, Values, node_id};
+use super::{Protocol, Values};
 use crate::types::{ClientId, NodeId};
 
 /// An invariant of a protocol, such as "at most one leader in each term". It is about states, or about how a step may
@@ -133,10 +133,10 @@ pub trait StepContext<P: Protocol> {
     /// Calls `each` for every request that a client sent for the first time in the last step, with its number.
     fn new_requests(&self, each: &mut dyn FnMut(ClientId, u64));
 
-    /// Receives the kind and the values of a contradiction, for which that public type has no fields.
+    /// Receives the kind and the values of a contradiction's text, and then those of each of its claims.
     #[doc(hidden)]
-    fn report_kind(&self, kind: &'static str, values: Values) {
-        let _ = (kind, values);
+    fn report_kinds(&self, kinds: Vec<(&'static str, Values)>) {
+        let _ = kinds;
     }
 }
 
@@ -160,15 +160,5 @@ impl<'a, P: Protocol> NodeChange<'a, P> {
     /// The state of the changed node. None if it has just crashed.
     pub fn state(&self) -> Option<&P> {
         self.nodes[self.node.index()].as_ref()
-    }
-
-    /// Like [`Contradiction::new`], but with a kind, by which the web app translates it. Takes a `violation!`.
-    #[cold]
-    #[inline(never)]
-    #[expect(clippy::needless_pass_by_value, reason = "dropping it here keeps that code out of each check")]
-    pub(crate) fn contradiction(&self, sentence: Sentence) -> Box<Contradiction> {
-        let (kind, values, text) = sentence.write(&node_id);
-        self.context.report_kind(kind, values);
-        Box::new(Contradiction { text, claims: Vec::new() })
     }
 }

@@ -32,6 +32,7 @@ mod added_rule;
 mod breach;
 mod durable;
 mod effects;
+mod evidence;
 pub mod explore;
 mod full_build;
 mod initial_state;
@@ -51,6 +52,7 @@ pub(crate) use added_rule::{ADDED_RULES, AddedRule, FIXED_RULES, added_rule_opti
 pub(crate) use breach::{Breach, HarmlessIf};
 pub use durable::{Durable, InitialDisk, TimerName};
 pub use effects::{After, Answer, Effect, Effects};
+pub(crate) use evidence::{Evidence, command_fact, earlier_fact};
 #[doc(hidden)]
 pub use initial_state::InitialState;
 pub(crate) use initial_state::{InitialContent, InitialMembers};
@@ -63,7 +65,7 @@ pub(crate) use reason::{Awaited, Delays, Point, Statement};
 pub use reason::{ClusterState, Explanation, Reason};
 pub(crate) use remark::{Reaction, Remark, already_counted, known_entries, known_request, note_that, nothing_new};
 pub(crate) use sentence::{
-    NodeName, Part, Sentence, claim, declare, impl_part, node_id, reason, refusal, sentence, violation,
+    NodeName, Part, Sentence, claim, declare, fact, impl_part, node_id, reason, refusal, sentence, violation,
 };
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};

@@ -34,9 +34,12 @@ macro_rules! declare {
     ($name:ident = $value:expr) => { $value };
 }
 
-// `reason!` declares a clause for `Sentence::because`, `violation!` what contradicts an invariant, and `claim!` a
-// sentence of an explanation. The wording of a claim must follow from its values, because only these are checked.
-pub(crate) use {declare, refusal, sentence, sentence as claim, sentence as reason, sentence as violation};
+// `reason!` declares a clause for `Sentence::because`, `violation!` what contradicts an invariant, `fact!` a piece of
+// the evidence for that or for a history that is not linearizable, and `claim!` a sentence of an explanation. The
+// wording of a claim must follow from its values, because only these are checked.
+pub(crate) use {
+    declare, refusal, sentence, sentence as claim, sentence as fact, sentence as reason, sentence as violation,
+};
 
 /// A value of an event, a refusal or a claim. In JSON it is a number, a boolean, a string or a list of nodes.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -79,6 +82,10 @@ impl fmt::Display for Value {
 pub struct Values(Vec<(&'static str, Value)>);
 
 impl Values {
+    pub(crate) fn new() -> Values {
+        Values(Vec::new())
+    }
+
     /// The value with this name.
     pub fn get(&self, name: &str) -> Option<&Value> {
         self.0.iter().find(|(known, _)| *known == name).map(|(_, value)| value)
@@ -96,6 +103,11 @@ impl Values {
     /// Adds a value, if its name is new.
     pub(crate) fn add(&mut self, name: &'static str, part: &dyn Part) {
         self.extend(&Values(vec![(name, part.value())]));
+    }
+
+    #[cfg(feature = "cli")]
+    pub(crate) fn remove(&mut self, name: &str) {
+        self.0.retain(|(known, _)| *known != name);
     }
 
     /// All values with their names.
@@ -146,7 +158,7 @@ impl Sentence {
 
     /// The kind, the values and the text.
     pub(crate) fn write(&self, name_of: NodeName<'_>) -> (&'static str, Values, String) {
-        let mut values = Values(Vec::new());
+        let mut values = Values::new();
         let mut text = String::new();
         (self.append(name_of, &mut values, &mut text), values, text)
     }

@@ -1,5 +1,5 @@
 //! Sentences that the simulation writes into scripts and polls. Users store those as plain English, so the web app
-//! can't translate them by a kind, and matches their template instead (`www/core/texts/stored-english.js`).
+//! can't translate them by a kind, and matches their template instead (`www/core/texts/stored-english/`).
 
 /// Formats one whole sentence, and marks its template for `tools/translations/extractors/generated.mjs`.
 ///

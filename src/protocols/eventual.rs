@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use crate::kv::{Command, KvError, Outcome, Request};
 use crate::node::{Context, Member, Node};
-use crate::protocol::view::{MessageView, MessageWord, Shape};
+use crate::protocol::view::{MessageView, MessageWord, Shape, phrase};
 use crate::protocol::{Claims, ClusterState, Mechanism, Protocol, Sentence, StatedRule, Topic, claim, reason};
 use crate::types::{NodeId, NodeSet, SortedMap, Text};
 
@@ -115,7 +115,7 @@ impl Node for Eventual {
     const ROLES: [&'static str; 2] = ["leader", "replica"];
     const MESSAGES: &'static [MessageWord] =
         &[MessageWord { name: "Writes", shape: Shape::Square, reply: false, sentence: "The last write of each key." }];
-    const WHY_NOT_LINEARIZABLE: Option<&'static str> = Some("each server answers from its own copy");
+    const WHY_NOT_LINEARIZABLE: Option<&'static str> = Some(phrase::OWN_COPIES.text);
 
     type Message = Writes;
     type Disk = Writes;
@@ -125,7 +125,7 @@ impl Node for Eventual {
             [] => (Shape::Dot, String::new()),
             [(key, (_, Some(value)))] => (Shape::Square, format!("put {key} {value}")),
             [(key, _)] => (Shape::Square, format!("delete {key}")),
-            _ => (Shape::Square, format!("{} keys", writes.len())),
+            _ => (Shape::Square, phrase::KEYS.write(&[&writes.len()])),
         };
     }
 

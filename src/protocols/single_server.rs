@@ -16,11 +16,11 @@
 
 use std::sync::Arc;
 
-use crate::kv::{Outcome, Request, ShownKeys, Store, schedule_text};
+use crate::kv::{Outcome, Request, ShownKeys, Store, error_kind, outcome_text, schedule_text};
 use crate::protocol::explore::{Explorable, TimerKind};
 use crate::protocol::view::{
     AppliedRequest, CommitWords, DescribeMessage, DescribeNote, Description, Epoch, EventText, Fact, MessageView,
-    MessageWord, NodeView, RoleMark, RoleWord, Shape, Slot, SlotKind, Vocabulary, Weight, Window,
+    MessageWord, NodeView, RoleMark, RoleWord, Shape, Slot, SlotKind, Vocabulary, Weight, Window, phrase,
 };
 use crate::protocol::{
     Answer, ClusterState, Durable, Effects, Explanation, FromSizes, Input, Invariant, NodeChange, ProcessKind,
@@ -133,8 +133,12 @@ impl DescribeNote for Note {
     fn describe_with_kind(&self) -> Description {
         let sentence = match self {
             Note::Applied(_, request, outcome) => {
-                let result = schedule_text(&request.command, outcome);
-                note_that(reason!("request-run"(result), "{result}"))
+                let command = &request.command;
+                let result = schedule_text(command, outcome);
+                note_that(reason!(
+                    "request-run"(result, command, outcome = outcome_text(outcome), error = error_kind(outcome)),
+                    "{result}"
+                ))
             }
             Note::Replayed(last) => note_that(reason!("log-replayed"(last), "replays its log up to entry {last}")),
         };
@@ -195,7 +199,7 @@ impl Protocol for SingleServer {
         CommitWords { committed: "on disk", uncommitted: "not on disk", index: "last on disk" };
 
     fn why_not_linearizable(_: &Config) -> Option<&'static str> {
-        Some("a request that is sent again may be carried out twice")
+        Some(phrase::RUNS_TWICE.text)
     }
 
     fn node_count(_: &Config) -> u8 {

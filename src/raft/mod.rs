@@ -156,7 +156,7 @@ use show::{options, vocabulary, why};
 use verify::invariants;
 
 use crate::kv::{Command, Read, ShownKeys};
-use crate::protocol::view::{NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window};
+use crate::protocol::view::{NodeView, Quorum, Retry, SnapshotProgress, Vocabulary, Window, phrase};
 use crate::protocol::{
     self, AdminCommand, After, Bug, Claims, ClusterState, Effects, Explanation, InitialDisk, Input, Invariant,
     Mechanism, NodeChange, Protocol, ProtocolOption, Remark, StepContext, Topic,
@@ -340,12 +340,10 @@ impl Protocol for Raft {
 
     fn why_not_linearizable(config: &Config) -> Option<&'static str> {
         match config.reads {
-            Read::Local => Some("any node answers a get at once, so the value may be out of date"),
-            Read::Lease if config.withhold_votes => {
-                Some("a lease is safe only while clocks drift less than the drift bound")
-            }
+            Read::Local => Some(phrase::LOCAL_READS.text),
+            Read::Lease if config.withhold_votes => Some(phrase::LEASE_READS.text),
             _ if config.sessions => None,
-            _ => Some("without sessions, a request that is sent again may be applied twice"),
+            _ => Some(phrase::NO_SESSIONS.text),
         }
     }
 

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use crate::kv::{Command, Outcome, Read, Request, outcome_text};
 use crate::protocol::Answer;
+use crate::protocol::view::phrase;
 use crate::rng::{Purpose, Rng};
 use crate::types::{ClientId, NodeId, Span, Spread, Text, Time};
 
@@ -155,8 +156,8 @@ impl LastAnswer {
     pub fn text(&self) -> String {
         match self {
             LastAnswer::Done(outcome) => outcome_text(outcome),
-            LastAnswer::Unknown => "consensus failed".to_string(),
-            LastAnswer::Expired => "session expired".to_string(),
+            LastAnswer::Unknown => phrase::FAILED.text.to_string(),
+            LastAnswer::Expired => phrase::EXPIRED.text.to_string(),
         }
     }
 }

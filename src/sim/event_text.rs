@@ -23,7 +23,7 @@
 //
 // docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 
-use crate::kv::{Command, outcome_text};
+use crate::kv::{Command, error_kind, outcome_text};
 use crate::protocol::view::Weight::{self, Detail, Key, Story};
 use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark, RoleMark, RoleWord};
 use crate::protocol::{Answer, NodeName, Protocol, Reaction, Sentence, impl_part, node_id, reason, sentence};
@@ -253,7 +253,7 @@ fn describe_answer(
     let text = match answer {
         Answer::Done(outcome) => {
             sentence!(
-                "request-answered"(command, outcome = outcome_text(outcome)),
+                "request-answered"(command, outcome = outcome_text(outcome), error = error_kind(outcome)),
                 "is answered: {command} → {outcome}"
             )
         }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::kv::{KvError, Request, outcome_text};
 use crate::protocol::Answer;
-use crate::protocol::view::{DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, SlotRun};
+use crate::protocol::view::{DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, SlotRun, phrase};
 
 /// The content of a message.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -62,7 +62,7 @@ fn answer_bytes(answer: &Answer) -> u64 {
 fn request_view(request: &Request) -> MessageView {
     let mut facts = Vec::new();
     if let Some((client, seq)) = request.origin {
-        facts.push(Fact::new("request", format!("{seq} of {client}")));
+        facts.push(Fact::new("request", phrase::REQUEST.write(&[&seq, &client])));
     }
     facts.push(Fact::new("command", &request.command));
     if let Some(read) = request.read {
@@ -74,11 +74,11 @@ fn request_view(request: &Request) -> MessageView {
 fn answer_view(seq: u64, answer: &Answer) -> MessageView {
     let (sign, label) = match answer {
         Answer::Done(outcome) => (if outcome.is_ok() { Sign::Plus } else { Sign::Minus }, outcome_text(outcome)),
-        Answer::Redirect(Some(leader)) => (Sign::Minus, format!("ask {leader}")),
-        Answer::Redirect(None) => (Sign::Minus, "no leader".to_string()),
-        Answer::Busy => (Sign::Minus, "busy".to_string()),
-        Answer::Expired => (Sign::Minus, "session expired".to_string()),
-        Answer::Failed => (Sign::Minus, "consensus failed".to_string()),
+        Answer::Redirect(Some(leader)) => (Sign::Minus, phrase::REDIRECT.write(&[leader])),
+        Answer::Redirect(None) => (Sign::Minus, phrase::NO_LEADER.text.to_string()),
+        Answer::Busy => (Sign::Minus, phrase::BUSY.text.to_string()),
+        Answer::Expired => (Sign::Minus, phrase::EXPIRED.text.to_string()),
+        Answer::Failed => (Sign::Minus, phrase::FAILED.text.to_string()),
     };
     let facts = vec![Fact::new("answers request", seq), Fact::new("answer", &label)];
     client_message(MessageKind::Answer, Some(sign), label, facts)

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::{Envelope, Member, Node};
-use crate::kv::{Outcome, Request, outcome_text};
+use crate::kv::{Outcome, Request, error_kind, outcome_text};
 use crate::protocol::view::{
     ANY_MESSAGE, AppliedRequest, DescribeMessage, DescribeNote, Description, EventText, Landmark, Weight,
 };
@@ -199,7 +199,12 @@ impl DescribeNote for Note {
             }
             Note::Applied(slot, request, Some(outcome)) => {
                 let what = reason!(
-                    "request-applied"(slot, command = request.command, outcome = outcome_text(outcome)),
+                    "request-applied"(
+                        slot,
+                        command = request.command,
+                        outcome = outcome_text(outcome),
+                        error = error_kind(outcome)
+                    ),
                     "applies entry {slot}, {command}: {outcome}"
                 );
                 (Weight::Detail, None, what)

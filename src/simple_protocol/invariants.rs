@@ -3,7 +3,9 @@
 use std::hash::{Hash, Hasher};
 
 use super::{Entry, Member, Node};
-use crate::protocol::{ANY_CHANGE, CheckResult, Invariant, NodeChange, Protocol, violation};
+use crate::protocol::{
+    ANY_CHANGE, CheckResult, Evidence, Invariant, NodeChange, Protocol, command_fact, fact, violation,
+};
 use crate::types::{NodeId, SortedMap};
 
 /// What the checks remember of earlier states.
@@ -71,10 +73,11 @@ fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResu
     if committed > log.len() {
         let id = change.node;
         let last = log.len();
-        return Err(change.contradiction(violation!(
+        return Err(Evidence::new(violation!(
             "committed-entry-lost"(node = id, committed = committed as u64, last = last as u64),
             "{node} has committed entry {committed}, but has lost it or never had it: the length of its log is {last}"
-        )));
+        ))
+        .report(change));
     }
     let differs = |(entry, known): (&Entry, &Entry)| entry.request != known.request;
     let Some(index) = log[..committed].iter().zip(&past.committed).position(differs) else { return Ok(()) };
@@ -82,7 +85,7 @@ fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResu
     let command = &log[index].request.command;
     let slot = index as u64 + 1;
     let known = &past.committed[index].request.command;
-    let found = change.contradiction(if known == command {
+    let found = Evidence::new(if known == command {
         violation!(
             "other-request-committed"(node = id, command, slot),
             "{node} commits `{command}` as entry {slot}, but another request was committed there"
@@ -93,7 +96,7 @@ fn agreement<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResu
             "{node} commits `{command}` as entry {slot}, but `{earlier}` was committed there"
         )
     });
-    Err(found.has(id, slot, format_args!("{command}")).was(slot, format_args!("{known}")))
+    Err(found.has(id, slot, command_fact(command)).was(slot, command_fact(known)).report(change))
 }
 
 fn one_leader<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckResult {
@@ -105,11 +108,11 @@ fn one_leader<P: HasMember>(past: &Past, change: &NodeChange<'_, P>) -> CheckRes
         Some(other) if epoch > 0 && *other != change.node => {
             let id = change.node;
             let word = P::Node::EPOCH;
-            let found = change.contradiction(violation!(
+            let found = Evidence::new(violation!(
                 "epoch-led-before"(node = id, other, word, epoch),
                 "{node} leads {word} {epoch}, but {other} led it before"
             ));
-            Err(found.has(id, 0, format_args!("leads {word} {epoch}")))
+            Err(found.has(id, 0, fact!("leads-epoch"(word, epoch), "leads {word} {epoch}")).report(change))
         }
         _ => Ok(()),
     }

@@ -96,7 +96,7 @@ impl Caption {
     }
 
     /// Adds the values of a violation, and its kind as the value `violation`.
-    pub(super) fn with_violation(self, ViolationKind { kind, values }: &ViolationKind) -> Caption {
+    pub(super) fn with_violation(self, ViolationKind { kind, values, .. }: &ViolationKind) -> Caption {
         let mut caption = self.with("violation", kind);
         for (name, value) in values.iter() {
             caption = caption.with_value(name, CaptionValue::One(value.clone()));

@@ -8,6 +8,7 @@ use super::{JsEntries, limits};
 use crate::playground::settings::Settings;
 use crate::playground::timeline::LoggedEvent;
 use crate::playground::view::NodeDetails;
+use crate::protocol::view::Phrase;
 use crate::protocol::{Refusal, Value, Values};
 use crate::scenario::{Entry, EntryError, ErrorLocation, FORMAT, Scenario};
 use crate::types::Span;
@@ -29,9 +30,22 @@ pub(super) fn set(object: &JsValue, name: &str, value: &JsValue) {
     let _ = js_sys::Reflect::set(object, &name.into(), value);
 }
 
+/// A property of an object that Rust has made.
+pub(super) fn get(object: &JsValue, name: &str) -> JsValue {
+    js_sys::Reflect::get(object, &name.into()).unwrap_or_default()
+}
+
+/// Sets the field `phrase` of each object in a list.
+pub(super) fn add_phrases(list: &JsValue, phrases: impl IntoIterator<Item = Option<Phrase>>) -> Result<(), JsError> {
+    for (object, phrase) in list.unchecked_ref::<js_sys::Array>().iter().zip(phrases) {
+        set(&object, "phrase", &plain(&phrase)?);
+    }
+    Ok(())
+}
+
 /// Copies the fields of each node's details into its card.
 pub(super) fn add_node_details(view: &JsValue, details: &[NodeDetails]) -> Result<(), JsError> {
-    let cards = js_sys::Reflect::get(view, &"nodes".into()).unwrap_or_default();
+    let cards = get(view, "nodes");
     for (card, details) in cards.unchecked_into::<js_sys::Array>().iter().zip(details) {
         js_sys::Object::assign(card.unchecked_ref(), &plain::<js_sys::Object>(details)?);
     }

@@ -61,10 +61,12 @@ use crate::playground::unread_events::EventCursor;
 use crate::playground::view::ViolationCard;
 use crate::playground::{self, Submission};
 use crate::protocol::Refusal;
+use crate::protocol::view::Phrase;
 use crate::scenario::{ReplayCheck, Run, Scenario, SeekTarget};
 use crate::types::Span;
 use convert::{
-    add_node_details, candidates, micros, plain, plain_events, refuse, refuse_step, scenario, set, settings, text,
+    add_node_details, add_phrases, candidates, get, micros, plain, plain_events, refuse, refuse_step, scenario, set,
+    settings, text,
 };
 use limits::MAX_SPAN;
 
@@ -293,11 +295,12 @@ impl Playground {
         Ok(old_fields::with(old_fields::CHECKS)(objects.unchecked_into()))
     }
 
-    /// Adds `kind` and `values` to the field `violation` of a view or a check.
+    /// Adds `kind`, `values` and the phrases of its claims to the field `violation` of a view or a check.
     fn add_violation_kind(&self, parent: &JsValue, violation: Option<&ViolationCard>) -> Result<(), JsError> {
         if let Some(kind) = violation.and_then(|card| self.run.cluster().violation_kind(card.invariant)) {
-            let card = js_sys::Reflect::get(parent, &"violation".into()).unwrap_or_default();
+            let card = get(parent, "violation");
             js_sys::Object::assign(card.unchecked_ref(), &plain::<js_sys::Object>(kind)?);
+            add_phrases(&get(&card, "claims"), kind.claims.iter().cloned().map(Some))?;
         }
         Ok(())
     }
@@ -308,7 +311,10 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn gaps(&self) -> Result<JsGaps, JsError> {
-        plain(self.run.cluster().gaps())
+        let gaps = self.run.cluster().gaps();
+        let objects: JsGaps = plain(gaps)?;
+        add_phrases(&objects, gaps.iter().map(|gap| Phrase::of_detail(&gap.text)))?;
+        Ok(objects)
     }
 
     /// The events with a number above `since`. Only the last 500 are kept.

@@ -1137,6 +1137,14 @@ export interface Peer {
   snapshot?: [number, number];
 }
 
+/** What a short text says, for the page to translate. Kinds and values can change with any release. */
+export interface Phrase {
+  /** Selects the wording: `redirect`. */
+  kind: string;
+  /** What it names. The value `why` is the kind of a phrase within this one. */
+  values: Record<string, string | number | boolean>;
+}
+
 /** What a scene points at. */
 export interface Pointer {
   /** The part of the nodes. */
@@ -1862,6 +1870,8 @@ export interface SlotRun {
 export interface MessageCard {
   /** What `label` stands for, for the page. */
   content?: LabelContent;
+  /** What `label` says. */
+  phrase?: Phrase;
 }
 
 export interface RunningRequest {
@@ -1874,6 +1884,40 @@ export interface AnsweredRequest {
   content?: LabelContent;
   /** What `answer` stands for, for the page. */
   outcome?: LabelContent;
+  /** What `answer` says. */
+  phrase?: Phrase;
+}
+
+export interface Fact {
+  /** What `value` stands for, for the page, if it lists members. */
+  content?: LabelContent;
+  /** What each item of `value` says. */
+  phrases?: Array<Phrase>;
+}
+
+export interface Claim {
+  /** What `value` says. */
+  phrase?: Phrase;
+}
+
+export interface Gap {
+  /** What `text` says beyond `cause`. */
+  phrase?: Phrase;
+}
+
+export interface ClientRequest {
+  /** What `answer` says. */
+  phrase?: Phrase;
+}
+
+export interface KeyReport {
+  /** What each sentence of `why` says. */
+  phrases?: Array<Phrase>;
+}
+
+export interface LinearizabilityReport {
+  /** What `not_guaranteed_because` says. */
+  phrase?: Phrase;
 }
 
 export interface ViolationCard {

@@ -19,8 +19,6 @@ const MARKED_ENGLISH = [
   'a[hreflang=en], .language-dialog button',
   // Titles, summaries and questions of lessons, which are Markdown files. The pseudo-language has none.
   '.lessons li > *, .frame > b, .frame li, .offers b, .lecture-question optgroup',
-  // What the history checker says.
-  '.verdict.not_linearizable span',
 ];
 
 const ALLOWED = [

@@ -160,5 +160,8 @@ fn an_event_has_the_values_of_its_reason_and_names_nodes_by_id() {
     assert_eq!(isolated.values.get("node"), Some(&Value::Process(NodeId(1).into())));
     assert_eq!(isolated.line.event.text, "acceptor 1 is cut off from all other nodes");
     let applied = find("single_server", "put c1 a 1", "note");
-    assert_eq!(json!(applied.values), json!({ "why": "request-run", "result": r#"PUT "a" = "1" -> OK"# }));
+    let result = r#"PUT "a" = "1" -> OK"#;
+    let values =
+        json!({ "why": "request-run", "result": result, "command": "put a 1", "outcome": "OK", "error": "none" });
+    assert_eq!(json!(applied.values), values);
 }

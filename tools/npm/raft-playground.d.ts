@@ -31,6 +31,7 @@ export type {
   NodeSet,
   NodeView,
   Peer,
+  Phrase,
   Process,
   Quorum,
   RetriedSlot,

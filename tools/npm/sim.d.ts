@@ -30,6 +30,7 @@ export type {
   NodeSet,
   NodeView,
   Peer,
+  Phrase,
   Process,
   Quorum,
   Reason,

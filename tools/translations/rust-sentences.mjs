@@ -1,9 +1,9 @@
 // Finds the English that the Rust source declares with the macros of src/protocol/sentence.rs.
 import { isString, readRustFiles, textOf, tokensOf } from './rust-source.mjs';
 
-const MACROS = ['sentence', 'refusal', 'reason', 'claim', 'violation', 'notice'];
+const MACROS = ['sentence', 'refusal', 'reason', 'claim', 'violation', 'notice', 'fact'];
 
-/** @typedef {'sentence' | 'refusal' | 'reason' | 'claim' | 'violation' | 'notice'} Macro */
+/** @typedef {'sentence' | 'refusal' | 'reason' | 'claim' | 'violation' | 'notice' | 'fact'} Macro */
 
 /**
  * What all declarations of a kind say together.

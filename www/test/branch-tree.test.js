@@ -6,9 +6,8 @@ import {
   describeBranch,
   describeSharedEvents,
   firstDifferentSteps,
-  localBranchName,
 } from '../core/dialogs/branch-tree.js';
-import { isTranslated } from './translated.js';
+import { ENGLISH } from '../core/texts/languages.js';
 
 /** @typedef {import('../core/dialogs/branch-tree.js').BranchNode} BranchNode */
 /** @typedef {import('../core/model/types.js').Difference} Difference */
@@ -34,7 +33,10 @@ test('branches without a parent, or with a deleted one, are roots', () => {
 });
 
 test('branches with the same name get a number', () => {
-  const titles = branchTitles([branch(1), branch(2, 1, { name: 'crash n3' }), branch(3, 1, { name: 'crash n3' })]);
+  const titles = branchTitles(
+    [branch(1), branch(2, 1, { name: 'crash n3' }), branch(3, 1, { name: 'crash n3' })],
+    ENGLISH,
+  );
   assert.deepEqual([...titles.values()], ['b1', 'crash n3 (2)', 'crash n3 (3)']);
 });
 
@@ -69,15 +71,4 @@ test('the first different step of each branch has the title of the branch', () =
   assert.deepEqual(steps({ left, right }), ['A: crash n3', 'B: deliver n1->n2#4']);
   assert.deepEqual(steps({ right }), ['B: deliver n1->n2#4']);
   assert.deepEqual(steps({}), []);
-});
-
-test('the default names of branches are translated, but not those that the user has typed', () => {
-  const names = ['first run', 'crash n3 at 1.5s', 'from 250ms', 'look at this'];
-  assert.deepEqual(
-    names.map((name) => localBranchName(name, 'en')),
-    names,
-  );
-  const german = names.map((name) => localBranchName(name, 'de'));
-  if (isTranslated('de', 'branches'))
-    assert.deepEqual(german, ['erster Lauf', 'crash n3 bei 1.5s', 'ab 250ms', 'look at this']);
 });

@@ -150,8 +150,9 @@ test('requests, answers and verdicts are described in words', () => {
     'c1 put a 1: sent at 0.001 s, answered OK at 0.005 s, number 1 in the order',
   );
   assert.match(describeRequest(open, undefined, report), /no answer yet, never took effect$/);
-  assert.equal(shortAnswer(createRequest('c1', 'get a', 1, 2, 'key not found: a')), 'not found');
-  assert.equal(shortAnswer(createRequest('c1', 'put a 1', 1, 2, 'key already exists: a')), 'already exists');
+  const failedWith = (kind) => ({ ...put, phrase: { kind, values: { key: 'a' } } });
+  assert.equal(shortAnswer(failedWith('key-not-found')), 'not found');
+  assert.equal(shortAnswer(failedWith('key-exists')), 'already exists');
   assert.equal(shortAnswer(open), '?');
   assert.match(describeVerdict(report), /^Linearizable: .* the same 2 answers\. 1 request without an answer/);
   assert.match(describeVerdict(createReport({ verdict: 'undecided' })), /^Undecided/);

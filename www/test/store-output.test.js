@@ -2,27 +2,22 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { labelText } from '../core/model/protocol-words.js';
 import { translateStoreOutput } from '../core/texts/store-output.js';
+import { needs } from './translated.js';
 
-const TAG = 'zh-Hans';
-const exists = labelText('key already exists: x', TAG);
-const missing = labelText('key not found: x', TAG);
-
-test('a result has the command as the page writes it, and the answer', () => {
-  for (const [result, expected] of [
-    ['PUT "x" = "1" -> OK', 'x=1 → OK'],
-    ['PUT "x" -> REJECTED (key exists)', `x=… → ${exists}`],
-    ['GET "x" -> "1"', 'x=? → "1"'],
-    ['GET "x" -> NOT FOUND', `x=? → ${missing}`],
-    ['DELETE "x" -> NOT FOUND', `delete x → ${missing}`],
-    ['NOOP', 'NOOP'],
+test('a result has the command as the page writes it, and the answer', needs('de', 'protocol-words'), () => {
+  for (const [command, outcome, error, expected] of [
+    ['put x 1', 'OK', 'none', 'x=1 → OK'],
+    ['put x 1', 'key already exists: x', 'exists', 'x=1 → Schlüssel vorhanden'],
+    ['get x', '"1"', 'none', 'x=? → "1"'],
+    ['delete x', 'key not found: x', 'missing', 'delete x → Schlüssel nicht gefunden'],
   ]) {
-    assert.deepEqual(translateStoreOutput({ result }, TAG), { result: expected });
+    assert.equal(translateStoreOutput({ result: 'English', command, outcome, error }, 'de').result, expected);
   }
 });
 
-test('a failed outcome is translated, but not a value that looks like a label', () => {
-  assert.deepEqual(translateStoreOutput({ outcome: 'key not found: x' }, TAG), { outcome: missing });
-  assert.deepEqual(translateStoreOutput({ outcome: 'yes' }, TAG), { outcome: 'yes' });
+test('a failed outcome is translated, but no outcome without the value `error`', needs('de', 'protocol-words'), () => {
+  const failed = { outcome: 'key not found: x', error: 'missing' };
+  assert.equal(translateStoreOutput(failed, 'de').outcome, 'Schlüssel nicht gefunden');
+  assert.deepEqual(translateStoreOutput({ outcome: 'missing' }, 'de'), { outcome: 'missing' });
 });

@@ -1,10 +1,11 @@
 // Stories and polls hold plain English, which is translated by matching it. The archive keeps the translation of a
-// sentence that is reworded, so these tests hold however the English changes, and are never skipped.
+// sentence that is reworded, so the tests of sentences hold however the English changes, and are never skipped.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { loadLanguage } from '../core/texts/languages.js';
 import { tidySpaces } from '../core/texts/names.js';
+import { needs } from './translated.js';
 
 const german = (await loadLanguage('de')).translate;
 const chinese = (await loadLanguage('zh')).translate;
@@ -41,4 +42,21 @@ test('a user’s own words stay as they are', () => {
     assert.equal(chinese(text), text);
   }
   assert.equal(chinese('Watch this. n1 restarts.'), 'Watch this. n1 重启。');
+});
+
+test(
+  'the default names of branches are translated, but not those that the user has typed',
+  needs('de', 'stored'),
+  () => {
+    const names = ['first run', 'crash n3 at 1.5s', 'from 250ms', 'look at this'];
+    assert.deepEqual(
+      names.map((name) => german(name, 'branch')),
+      ['erster Lauf', 'crash n3 bei 1.5s', 'ab 250ms', 'look at this'],
+    );
+  },
+);
+
+test('a citation keeps the names of papers', needs('de', 'stored'), () => {
+  assert.equal(german('Raft §5.4.2, Figure 8', 'citation'), 'Raft §5.4.2, Abbildung 8');
+  assert.equal(german('Paxos Made Simple §3', 'citation'), 'Paxos Made Simple §3');
 });

@@ -3,12 +3,15 @@
 //! The summaries go out with every overview, so they are small. The messages of one request need a replay, and are
 //! found only when a presenter selects it.
 
+use serde_json::json;
+
 use super::notice::{Notice, notice};
 use super::wire::{ClientSummary, MessageContent, RequestMessage, RequestSummary};
 use crate::check::RequestRow;
 use crate::kv::ShownKeys;
 use crate::playground::Playground;
 use crate::playground::request_trace::{MessageFate, TracedMessage};
+use crate::protocol::view::Phrase;
 use crate::sim::{LastAnswer, LossReason};
 use crate::types::{ClientId, Process};
 
@@ -45,6 +48,7 @@ fn summary(id: ClientId, rows: &[&RequestRow]) -> ClientSummary {
         at: row.asked.at.0,
         duration: duration(row),
         answer: row.answer.as_ref().map(LastAnswer::text),
+        phrase: row.answer.as_ref().and_then(|answer| Phrase::of_label(&answer.text())).map(|phrase| json!(phrase)),
         is_ok: row.answer.as_ref().map(LastAnswer::is_ok),
     };
     ClientSummary {
@@ -69,8 +73,7 @@ pub(crate) fn messages(run: &Playground, client: &str, request: u64) -> Result<V
     })?;
     let end = run.steps().min(row.asked.steps + MAX_STEPS);
     let traced = run.trace_request(origin, row.asked.steps..=end).map_err(|why| why.0)?.messages;
-    let protocol = &run.settings().protocol;
-    let mut messages: Vec<_> = traced.iter().take(MAX_MESSAGES).map(|message| describe(message, protocol)).collect();
+    let mut messages: Vec<_> = traced.iter().take(MAX_MESSAGES).map(describe).collect();
     let is_open = row.ended.is_none_or(|ended| ended.steps > end)
         || traced.iter().any(|message| matches!(message.fate, MessageFate::InFlight | MessageFate::Held));
     let has_too_many_messages = traced.len() > MAX_MESSAGES;
@@ -86,16 +89,21 @@ pub(crate) fn messages(run: &Playground, client: &str, request: u64) -> Result<V
     Ok(messages)
 }
 
-fn describe(message: &TracedMessage, protocol: &str) -> RequestMessage {
+fn describe(message: &TracedMessage) -> RequestMessage {
     let TracedMessage { id, sent, view, fate } = message;
     let is_between_nodes = matches!((id.from, id.to), (Process::Node(_), Process::Node(_)));
     let fields = if is_between_nodes { &view.facts[..] } else { &[] };
+    let phrases = if is_between_nodes {
+        fields.iter().map(|fact| json!(fact.phrases().unwrap_or_default())).collect()
+    } else {
+        vec![json!(Phrase::of_label(&view.label).as_slice())]
+    };
     let content = MessageContent {
-        protocol: protocol.to_string(),
         kind: view.kind.to_string(),
         is_duplicate: id.copy > 0,
         label: (!is_between_nodes).then(|| view.label.clone()),
         fields: fields.iter().map(|fact| (fact.name.to_string(), shortened(fact.value.clone()))).collect(),
+        phrases,
     };
     let has_arrived = match fate {
         MessageFate::InFlight | MessageFate::Held => None,

@@ -16,6 +16,7 @@ use super::wire;
 use crate::kv::{Command, parse_word};
 use crate::playground::Playground;
 use crate::playground::settings::TomlString;
+use crate::protocol::view::{Phrase, phrase};
 use crate::sim::Step;
 use crate::types::ClientId;
 
@@ -162,7 +163,7 @@ impl Writes {
     /// Ends all writes that wait. One that is on its way may be committed or not.
     pub(super) fn abandon(&mut self) {
         for write in self.latest.values_mut().filter(|write| write.answer.is_none()) {
-            let answer = if write.request.is_some() { "no answer" } else { NOT_SENT };
+            let answer = if write.request.is_some() { phrase::NO_ANSWER.text } else { NOT_SENT };
             write.answer = Some((answer.to_string(), false));
         }
         self.queue.clear();
@@ -178,6 +179,7 @@ impl Writes {
             place: (request.is_none() && answer.is_none()).then(|| number + 1 - self.count),
             client: request.map(|(client, _)| ClientId(client).to_string()),
             answer: answer.as_ref().map(|(text, _)| text.clone()),
+            phrase: answer.as_ref().and_then(|(text, _)| Phrase::of_label(text)),
             is_ok: answer.as_ref().map(|(_, is_ok)| *is_ok),
         })
     }

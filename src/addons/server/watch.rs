@@ -13,7 +13,7 @@ use super::wire::Frame;
 use crate::kv::{Command, Request};
 use crate::protocol::Protocol;
 use crate::protocol::view::{
-    DescribeMessage, LabelContent, MessageView, NodeView, Slot, SlotRun, SnapshotProgress, Window, entries_label,
+    DescribeMessage, LabelContent, MessageView, NodeView, Slot, SlotRun, SnapshotProgress, Window, phrase,
 };
 use crate::raft::{AppendEntries, Entry, Hosted, Message};
 use crate::rng::StableHasher;
@@ -133,7 +133,7 @@ fn message_view(message: &Message) -> MessageView {
             let entries = append.entries.iter().take(1).map(short_entry).collect();
             let view = Message::AppendEntries(AppendEntries { entries, ..append.clone() }).view();
             if append.entries.len() > 1 {
-                MessageView { label: entries_label(append.entries.len()), ..view }
+                MessageView { label: phrase::ENTRIES.write(&[&append.entries.len()]), ..view }
             } else {
                 view
             }

@@ -2,6 +2,7 @@
 
 use super::conflict::fits_overwriting;
 use super::history::{Answer, History, Op, Request};
+use crate::protocol::{Sentence, fact, node_id};
 use crate::types::excerpt;
 
 /// Explains why no order of these requests gives their answers.
@@ -22,15 +23,18 @@ use crate::types::excerpt;
 /// );
 /// ```
 pub fn explain_conflict(history: &History, conflict: &[usize]) -> String {
-    explain_in_store(history, false, conflict)
+    explanation_text(&explain_in_store(history, false, conflict))
+}
+
+/// Joins the sentences of an explanation.
+pub(crate) fn explanation_text(sentences: &[Sentence]) -> String {
+    sentences.iter().map(|sentence| sentence.write(&node_id).2).collect::<Vec<_>>().join(" ")
 }
 
 /// Like [`explain_conflict`], for a store in which puts overwrite, or do not.
-pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[usize]) -> String {
-    let name =
-        |place: usize| format!("c{}'s `{}`", history.requests[place].client, history.requests[place].command_text());
+pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[usize]) -> Vec<Sentence> {
     if !overwrites && let Some(sentence) = explain_by_count(history, conflict) {
-        return sentence;
+        return vec![sentence];
     }
     let answered = |place: &usize| {
         let request = &history.requests[*place];
@@ -38,51 +42,88 @@ pub(crate) fn explain_in_store(history: &History, overwrites: bool, conflict: &[
     };
     // Prefers a request that changed nothing, because no other answer depends on it.
     let last = conflict.iter().filter_map(answered).max_by_key(|(_, end, answer)| (**answer != Answer::Done, *end));
-    let Some((place, _, answer)) = last else { return "No order explains these answers.".to_string() };
-    let Request { key, op, .. } = &history.requests[place];
-    let key = excerpt(key);
+    let Some((place, _, answer)) = last else { return vec![fact!("no-order"(), "No order explains these answers.")] };
+    let blamed = &history.requests[place];
     if overwrites && *answer == Answer::Exists {
-        return format!("{} was refused, but a store that overwrites refuses no put.", name(place));
+        return vec![fact!(
+            "overwrite-refused"(client = client_of(blamed), command = blamed.command_text()),
+            "{client}'s `{command}` was refused, but a store that overwrites refuses no put."
+        )];
     }
-    let (result, problem) = match (op, answer) {
-        (Op::Get, Answer::Value(value)) => {
-            (format!("found {}", excerpt(value)), format!("{key} never had that value while it ran"))
-        }
-        (Op::Get, _) => ("found nothing".to_string(), format!("{key} had a value all the time")),
-        (Op::Put(_), Answer::Exists) => ("was refused".to_string(), format!("{key} had no value while it ran")),
-        (Op::Delete, Answer::NotFound) => ("was refused".to_string(), format!("{key} had a value all the time")),
-        (Op::Put(_) | Op::Delete, _) => ("succeeded".to_string(), "that was never possible while it ran".to_string()),
-    };
-    let others = wherever(conflict, place, &name);
+
+    let others: Vec<_> = conflict.iter().filter(|other| **other != place).map(|at| &history.requests[*at]).collect();
+    let mut sentences = vec![blame(blamed, answer).because(wherever(&others))];
     let may_be_wrong_store = !overwrites && conflict.len() <= MAX_LISTED && fits_overwriting(history, conflict);
-    let hint = if may_be_wrong_store { OVERWRITE_HINT } else { "" };
-    format!("{} {result}, but {problem}, {others}.{hint}", name(place))
+    if may_be_wrong_store {
+        sentences.push(fact!(
+            "may-overwrite"(),
+            "In this store a put never overwrites: it succeeds only if the key has no value. A store in which puts \
+             overwrite could have given these answers: the setting `overwrite = true` and `check --overwrite` choose it."
+        ));
+    }
+    sentences
 }
 
-/// The end of a sentence about the request at `place`: the role of the others in its conflict.
-pub(super) fn wherever(conflict: &[usize], place: usize, name: &dyn Fn(usize) -> String) -> String {
-    let others: Vec<&usize> = conflict.iter().filter(|other| **other != place).collect();
-    match others[..] {
-        [] => "because no request could have caused that".to_string(),
-        [one] => format!("wherever {} is placed", name(*one)),
-        [one, two] => {
-            let [one, two] = [one, two].map(|place| name(*place));
-            format!("wherever {one} and {two} are placed")
-        }
-        _ => format!("wherever the other {} requests are placed", others.len()),
+fn client_of(request: &Request) -> String {
+    format!("c{}", request.client)
+}
+
+/// Says why this answer is wrong. [`wherever`] ends the sentence.
+fn blame(request: &Request, answer: &Answer) -> Sentence {
+    let client = client_of(request);
+    let command = request.command_text();
+    let key = excerpt(&request.key).into_owned();
+    match (&request.op, answer) {
+        (Op::Get, Answer::Value(value)) => fact!(
+            "wrong-value"(client, command, key, value = excerpt(value).into_owned()),
+            "{client}'s `{command}` found {value}, but {key} never had that value while it ran, {why}."
+        ),
+        (Op::Get, _) => fact!(
+            "missed-value"(client, command, key),
+            "{client}'s `{command}` found nothing, but {key} had a value all the time, {why}."
+        ),
+        (Op::Put(_), Answer::Exists) => fact!(
+            "put-refused"(client, command, key),
+            "{client}'s `{command}` was refused, but {key} had no value while it ran, {why}."
+        ),
+        (Op::Delete, Answer::NotFound) => fact!(
+            "delete-refused"(client, command, key),
+            "{client}'s `{command}` was refused, but {key} had a value all the time, {why}."
+        ),
+        (Op::Put(_) | Op::Delete, _) => fact!(
+            "impossible-write"(client, command),
+            "{client}'s `{command}` succeeded, but that was never possible while it ran, {why}."
+        ),
+    }
+}
+
+/// The role of the other requests in a conflict.
+fn wherever(others: &[&Request]) -> Sentence {
+    match others {
+        [] => fact!("no-others"(), "because no request could have caused that"),
+        [one] => fact!(
+            "one-other"(client_1 = client_of(one), command_1 = one.command_text()),
+            "wherever {client_1}'s `{command_1}` is placed"
+        ),
+        [one, two] => fact!(
+            "two-others"(
+                client_1 = client_of(one),
+                command_1 = one.command_text(),
+                client_2 = client_of(two),
+                command_2 = two.command_text()
+            ),
+            "wherever {client_1}'s `{command_1}` and {client_2}'s `{command_2}` are placed"
+        ),
+        _ => fact!("many-others"(count = others.len() as u64), "wherever the other {count} requests are placed"),
     }
 }
 
 /// Up to this size, a list of the requests is easier to follow than their number.
 const MAX_LISTED: usize = 5;
 
-/// Added if the history seems to come from a store in which puts overwrite.
-const OVERWRITE_HINT: &str = " In this store a put never overwrites: it succeeds only if the key has no value. A store in which \
-     puts overwrite could have given these answers: the setting `overwrite = true` and `check --overwrite` choose it.";
-
 /// Says that more puts succeeded than the deletes between them allow, if that is so. Conflicts of many requests are of
 /// this kind, and a list of the requests would not help.
-pub(super) fn explain_by_count(history: &History, conflict: &[usize]) -> Option<String> {
+pub(super) fn explain_by_count(history: &History, conflict: &[usize]) -> Option<Sentence> {
     if conflict.len() <= MAX_LISTED {
         return None;
     }
@@ -106,8 +147,8 @@ pub(super) fn explain_by_count(history: &History, conflict: &[usize]) -> Option<
     if puts <= deletes + 1 {
         return None;
     }
-    let key = excerpt(key);
-    Some(format!(
+    Some(fact!(
+        "too-many-puts"(puts = puts as u64, deletes = deletes as u64, key = excerpt(key).into_owned()),
         "{puts} puts of {key} succeeded, but there were only {deletes} deletes: a put never overwrites in this store, so \
          there must be a delete between any two."
     ))

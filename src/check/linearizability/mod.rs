@@ -49,7 +49,7 @@ mod store_text;
 mod tests;
 
 pub use explanation::explain_conflict;
-pub(crate) use explanation::explain_in_store;
+pub(crate) use explanation::{explain_in_store, explanation_text};
 pub use general::{Conflict, Judgement, Refutation, find_conflict, judge_by_model};
 #[cfg(feature = "histories")]
 pub(crate) use general::{KeyStatus, Verdicts};

@@ -1,6 +1,6 @@
 //! Describes the requests and the conflicts of the built-in models in words.
 
-use super::explanation::{explain_by_count, wherever};
+use super::explanation::{explain_by_count, explanation_text};
 use super::general::Conflict;
 use super::model::{Before, Operation};
 use super::models::{Action, Outcome};
@@ -67,7 +67,7 @@ impl Store {
             && let Some(converted) = self.special_history(history)
             && let Some(sentence) = explain_by_count(&converted, places)
         {
-            return sentence;
+            return explanation_text(&[sentence]);
         }
         let Some(blamed) = self.choose_blamed(history, places) else {
             return "No order explains these answers.".to_string();
@@ -84,10 +84,7 @@ impl Store {
             if name == blamed_name { name.replacen("'s `", "'s other `", 1) } else { name }
         };
         let contradiction = contradiction(history, places, &blamed);
-        let others = match places.len() {
-            1 => "whatever the others did".to_string(),
-            _ => wherever(places, blamed.place, &other_name),
-        };
+        let others = wherever(places, blamed.place, &other_name);
         let mut sentence = format!("{blamed_name} {contradiction}, {others}.");
         let previous = returned_before(history, places, blamed.place).max_by_key(|member| member.end);
         if let Some(Member { place, answer: Outcome::Value(value), .. }) = previous {
@@ -115,6 +112,20 @@ impl Store {
 
         let Member { place, answer, .. } = members(history, places).max_by_key(rank)?;
         Some(Blamed { place, answer, follows_all: follows_all(place) })
+    }
+}
+
+/// The end of a sentence about the request at `place`: the role of the others in its conflict.
+fn wherever(conflict: &[usize], place: usize, name: &dyn Fn(usize) -> String) -> String {
+    let others: Vec<&usize> = conflict.iter().filter(|other| **other != place).collect();
+    match others[..] {
+        [] => "whatever the others did".to_string(),
+        [one] => format!("wherever {} is placed", name(*one)),
+        [one, two] => {
+            let [one, two] = [one, two].map(|place| name(*place));
+            format!("wherever {one} and {two} are placed")
+        }
+        _ => format!("wherever the other {} requests are placed", others.len()),
     }
 }
 

@@ -1,16 +1,16 @@
-//! Serializes the parts of a view whose text stands for a command or the like, and adds that [`LabelContent`] as data.
-//! These types are public and cannot get fields, so `derive` cannot do it. `src/typescript_tests.rs` declares the
-//! additions.
+//! Serializes the parts of a view whose text stands for a command or the like, and adds its [`LabelContent`] and its
+//! [`Phrase`] as data. These types are public and cannot get fields, so `derive` cannot do it.
+//! `src/typescript_tests.rs` declares the additions.
 
 use serde::ser::{Serialize, SerializeStruct, Serializer};
 
 use crate::playground::view::{AnsweredRequest, MessageCard, RunningRequest};
-use crate::protocol::view::LabelContent;
+use crate::protocol::view::{LabelContent, Phrase};
 
 impl Serialize for MessageCard {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let MessageCard { id, from, to, sent, arrives, held, lost, kind, shape, reply, sign, epoch, label } = self;
-        let mut card = serializer.serialize_struct("MessageCard", 14)?;
+        let mut card = serializer.serialize_struct("MessageCard", 15)?;
         card.serialize_field("id", id)?;
         card.serialize_field("from", from)?;
         card.serialize_field("to", to)?;
@@ -25,6 +25,7 @@ impl Serialize for MessageCard {
         card.serialize_field("epoch", epoch)?;
         card.serialize_field("label", label)?;
         card.serialize_field("content", &LabelContent::read(label))?;
+        card.serialize_field("phrase", &Phrase::of_label(label))?;
         card.end()
     }
 }
@@ -48,7 +49,7 @@ impl Serialize for RunningRequest {
 impl Serialize for AnsweredRequest {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let AnsweredRequest { seq, text, answer, ok, at } = self;
-        let mut request = serializer.serialize_struct("AnsweredRequest", 7)?;
+        let mut request = serializer.serialize_struct("AnsweredRequest", 8)?;
         request.serialize_field("seq", seq)?;
         request.serialize_field("text", text)?;
         request.serialize_field("answer", answer)?;
@@ -56,6 +57,7 @@ impl Serialize for AnsweredRequest {
         request.serialize_field("at", at)?;
         request.serialize_field("content", &LabelContent::read(text))?;
         request.serialize_field("outcome", &LabelContent::read(answer))?;
+        request.serialize_field("phrase", &Phrase::of_label(answer))?;
         request.end()
     }
 }

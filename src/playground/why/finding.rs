@@ -8,7 +8,7 @@ use super::log_end::LogEnd;
 use super::record::ElectionEvent;
 use super::step_record::{Rule, StepIndex, StepRecord};
 use super::subject::RequestName;
-use crate::kv::Command;
+use crate::kv::{Command, Outcome};
 use crate::playground::timeline::{EventData, LoggedEvent};
 use crate::protocol::view::{EventText, Quorum, Slot};
 use crate::protocol::{Point, Statement, Values};
@@ -187,10 +187,10 @@ pub(crate) enum Finding {
     AnsweredLate { request: RequestName, command: Command, took: Span, retries: u64, attempts: u64 },
     Waited(Wait),
     Applied { request: RequestName, node: NodeId, slot: u64, at: Time },
-    AppliedTwice { request: RequestName, command: Command, outcome: String, slot: u64, again: u64 },
+    AppliedTwice { request: RequestName, command: Command, outcome: Outcome, slot: u64, again: u64 },
     RetrySkipped { client: ClientId, command: Command, first: u64, slot: u64, resent: bool },
     OutcomeUnknown(RequestName),
-    OutcomeForgotten { request: RequestName, slot: u64, outcome: String },
+    OutcomeForgotten { request: RequestName, slot: u64, outcome: Outcome },
     LastChange { key: String, before: u64, slot: u64, command: Command, own: bool, rule: StoreRule },
     NoChange { key: String, before: u64, rule: StoreRule },
     ReadFromStore { request: RequestName, node: NodeId, slot: u64, at: Time },

@@ -138,8 +138,7 @@ impl RefusalReason {
 pub(super) struct NodeRefusal {
     pub node: NodeId,
     pub description: Description,
-    /// The rule behind it, if the protocol states one.
-    /// The name and the sentence of the rule behind it.
+    /// The name and the sentence of the rule behind it, if the protocol states one.
     pub rule: Option<(&'static str, &'static str)>,
 }
 

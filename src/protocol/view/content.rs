@@ -1,9 +1,8 @@
 //! What a slot, a message or an answer carries, as data for the page.
 //!
 //! The view types are public, so they cannot get further fields, and a user's protocol describes a slot or a message
-//! only by a short text. That text therefore has a fixed grammar. This file reads it, and is the only place that does.
-
-use std::fmt;
+//! only by a short text. That text therefore has a fixed grammar. This file reads its data, and `phrase.rs` has its
+//! words.
 
 use serde::Serialize;
 
@@ -73,7 +72,7 @@ pub(crate) fn client_command(text: &str) -> Option<Command> {
     are_words_valid.then_some(command)
 }
 
-fn read_members(text: &str) -> Option<LabelContent<'static>> {
+pub(super) fn read_members(text: &str) -> Option<LabelContent<'static>> {
     let (all_voters, learners) = match text.split_once(", ") {
         Some((voters, rest)) => {
             let learners = rest.strip_prefix("learners ").or_else(|| rest.strip_prefix("learner "))?;
@@ -94,20 +93,11 @@ fn read_nodes(text: &str) -> Option<NodeSet> {
     text.split(' ').map(|name| name.parse::<NodeId>().ok()).collect()
 }
 
-/// The label of a message with several entries, which [`LabelContent::read`] understands.
-pub(crate) fn entries_label(count: impl fmt::Display) -> String {
-    format!("{count} entries")
-}
-
-/// The label of a message with a snapshot, which [`LabelContent::read`] understands.
-pub(crate) fn snapshot_label(last_index: impl fmt::Display) -> String {
-    format!("up to {last_index}")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::kv::{KvError, MAX_TEXT, outcome_text};
+    use crate::protocol::view::phrase;
 
     #[test]
     fn commands_and_their_outcomes_are_read_as_the_store_writes_them() {
@@ -122,8 +112,8 @@ mod tests {
             (outcome_text(&Ok(Some(value.into()))), LabelContent::Value { value }),
             (outcome_text(&Err(KvError::KeyExists(key.into()))), LabelContent::KeyExists { key }),
             (outcome_text(&Err(KvError::KeyNotFound(key.into()))), LabelContent::KeyNotFound { key }),
-            (entries_label(3), LabelContent::Entries { count: 3 }),
-            (snapshot_label(6), LabelContent::Snapshot { index: 6 }),
+            (phrase::ENTRIES.write(&[&3]), LabelContent::Entries { count: 3 }),
+            (phrase::SNAPSHOT.write(&[&6]), LabelContent::Snapshot { index: 6 }),
         ] {
             assert_eq!(LabelContent::read(&text), Some(expected), "{text}");
         }

@@ -10,15 +10,17 @@
 mod content;
 mod event;
 mod message_kind;
+pub(crate) mod phrase;
 mod slot_run;
 mod vocabulary;
 
-pub(crate) use content::{LabelContent, client_command, entries_label, snapshot_label};
+pub(crate) use content::{LabelContent, client_command};
 #[doc(hidden)]
 pub(crate) use event::Description;
 pub use event::{AppliedRequest, LeadAttempt};
 pub use event::{DescribeNote, EventText, Landmark, Weight};
 pub(crate) use message_kind::MessageKind;
+pub(crate) use phrase::Phrase;
 #[doc(hidden)]
 pub use slot_run::SlotRun;
 #[doc(hidden)]
@@ -54,7 +56,7 @@ impl From<Term> for Epoch {
 ///
 /// Scenarios can check the facts of a node (`expect fact n2 votedFor = n1`), so a changed name or value breaks saved
 /// files.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Fact {
     /// The protocol's name for it.
@@ -67,6 +69,34 @@ impl Fact {
     /// Creates a fact from any value that has a text.
     pub fn new(name: &'static str, value: impl ToString) -> Self {
         Fact { name, value: value.to_string() }
+    }
+
+    /// One for each item of the value. None unless all of them have one.
+    pub(crate) fn phrases(&self) -> Option<Vec<Phrase>> {
+        match self.name {
+            "answer" => Some(vec![Phrase::of_label(&self.value)?]),
+            "entries" => {
+                let items = self.value.split_inclusive("), ");
+                items.map(|item| Phrase::of_detail(item.trim_end_matches(", "))).collect()
+            }
+            _ => Some(vec![Phrase::of_detail(&self.value)?]),
+        }
+    }
+}
+
+impl Serialize for Fact {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Fact { name, value } = self;
+        let mut fact = serializer.serialize_struct("Fact", 4)?;
+        fact.serialize_field("name", name)?;
+        fact.serialize_field("value", value)?;
+        // These are only for the page. A trace file also has facts, and its format is fixed.
+        if cfg!(target_arch = "wasm32") {
+            let members = if *name == "members" { content::read_members(value) } else { None };
+            fact.serialize_field("content", &members)?;
+            fact.serialize_field("phrases", &self.phrases())?;
+        }
+        fact.end()
     }
 }
 

@@ -4,7 +4,7 @@
 use serde::Serialize;
 use serde::ser::{SerializeStruct, Serializer};
 
-use super::{Epoch, LabelContent, entries_label};
+use super::{Epoch, LabelContent, phrase};
 
 /// Consecutive slots of one epoch in a message.
 #[doc(hidden)]
@@ -29,7 +29,7 @@ impl SlotRun {
     ) -> Vec<SlotRun> {
         let mut runs = Vec::new();
         for run in slots.chunk_by(|slot, next| epoch_of(slot) == epoch_of(next)) {
-            let text = if let [only] = run { text_of(only) } else { entries_label(run.len()) };
+            let text = if let [only] = run { text_of(only) } else { phrase::ENTRIES.write(&[&run.len()]) };
             runs.push(SlotRun { epoch: epoch_of(&run[0]).into(), count: run.len() as u64, text });
         }
         runs

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::view::{DescribeMessage, Epoch, Fact, MessageView, Shape, Sign, SlotRun};
+use crate::protocol::view::{DescribeMessage, Epoch, Fact, MessageView, Shape, Sign, SlotRun, phrase};
 use crate::protocols::multi_paxos::{Accepted, Ballot, SlotId};
 
 /// A message between two processes.
@@ -113,7 +113,9 @@ impl DescribeMessage for Message {
         let minus = Some(Sign::Minus);
         let command = |request: &Request| Fact::new("command", &request.command);
         let (shape, reply, sign, ballot, label, facts) = match self {
-            Message::Prepare { ballot } => (Shape::Triangle, false, None, Some(*ballot), "promise?".into(), vec![]),
+            Message::Prepare { ballot } => {
+                (Shape::Triangle, false, None, Some(*ballot), phrase::PROMISE.text.into(), vec![])
+            }
             Message::Promise { ballot, accepted } => {
                 let facts = vec![Fact::new("slots accepted before", accepted.len())];
                 (Shape::Triangle, true, plus, Some(*ballot), String::new(), facts)

@@ -56,7 +56,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::kv::{Command, Request, ShownKeys};
-use crate::protocol::view::{CommitWords, NodeView, Quorum, Vocabulary, Window};
+use crate::protocol::view::{CommitWords, NodeView, Quorum, Vocabulary, Window, phrase};
 use crate::protocol::{
     Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
     Remark, TimerName, Topic,
@@ -387,7 +387,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn why_not_linearizable(_: &Config) -> Option<&'static str> {
-        Some("a request that is sent again may be carried out twice")
+        Some(phrase::RUNS_TWICE.text)
     }
 
     fn invariants() -> &'static [Invariant<Self>] {

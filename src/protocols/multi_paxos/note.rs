@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::kv::{Command, Outcome, Request, schedule_text};
+use crate::kv::{Command, Outcome, Request, error_kind, outcome_text, schedule_text};
 use crate::protocol::view::{AppliedRequest, DescribeNote, Description, EventText, Landmark, LeadAttempt, Weight};
 use crate::protocol::{Remark, Value, impl_part, node_id, sentence};
 use crate::protocols::multi_paxos::{Ballot, SlotId};
@@ -215,8 +215,12 @@ impl DescribeNote for Note {
                 sentence!("slot-waiting"(slot, missing), "has the command of slot {slot}, but waits for slot {missing}")
             }
             Note::Applied { slot, request, outcome } => {
-                let result = schedule_text(&request.command, outcome);
-                sentence!("slot-applied"(slot, result), "applies slot {slot}: {result}")
+                let command = &request.command;
+                let result = schedule_text(command, outcome);
+                sentence!(
+                    "slot-applied"(slot, result, command, outcome = outcome_text(outcome), error = error_kind(outcome)),
+                    "applies slot {slot}: {result}"
+                )
             }
         };
         use Weight::{Detail, Key, Story};

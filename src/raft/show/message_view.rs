@@ -1,8 +1,6 @@
 //! The messages of Raft as users see them: their kind, their size and their fields.
 
-use crate::protocol::view::{
-    DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, SlotRun, entries_label, snapshot_label,
-};
+use crate::protocol::view::{DescribeMessage, Fact, MessageKind, MessageView, Shape, Sign, SlotRun, phrase};
 use crate::raft::{AppendEntries, AppendResult, Entry, Message, RequestVote};
 
 // The simulation encodes no messages. It assumes these sizes for their fields, in bytes.
@@ -109,17 +107,17 @@ fn sign(message: &Message) -> Option<Sign> {
 /// The few words that are drawn next to a message. Heartbeats and most replies have none.
 fn label(message: &Message) -> String {
     match message {
-        Message::RequestVote(request) if request.pre => "pre-vote?".to_string(),
-        Message::RequestVote(_) => "vote?".to_string(),
+        Message::RequestVote(request) if request.pre => phrase::PRE_VOTE.text.to_string(),
+        Message::RequestVote(_) => phrase::VOTE.text.to_string(),
         Message::AppendEntries(append) => match &*append.entries {
             [] => String::new(),
             [one] => one.text(),
-            many => entries_label(many.len()),
+            many => phrase::ENTRIES.write(&[&many.len()]),
         },
-        Message::InstallSnapshot(part) => snapshot_label(part.base.index),
-        Message::TimeoutNow { .. } => "take over".to_string(),
+        Message::InstallSnapshot(part) => phrase::SNAPSHOT.write(&[&part.base.index]),
+        Message::TimeoutNow { .. } => phrase::TAKE_OVER.text.to_string(),
         Message::Forward { request, .. } => request.command.to_string(),
-        Message::ReadIndex { .. } => "read index?".to_string(),
+        Message::ReadIndex { .. } => phrase::READ_INDEX.text.to_string(),
         Message::ReadIndexReply { index, .. } => index.to_string(),
         Message::RequestVoteReply { .. }
         | Message::AppendEntriesReply { .. }
@@ -150,7 +148,7 @@ fn facts(message: &Message) -> Vec<Fact> {
             facts.push(Fact::new("success", false));
             facts.push(Fact::new("had no matching entry at", prev));
             if let Some((index, term)) = hint {
-                facts.push(Fact::new("might match at", format!("{index} (term {term})")));
+                facts.push(Fact::new("might match at", phrase::ENTRY_WITH_TERM.write(&[&index, &term])));
             }
         }
         Message::InstallSnapshot(part) => {
@@ -158,7 +156,7 @@ fn facts(message: &Message) -> Vec<Fact> {
             facts.push(Fact::new("lastIncludedTerm", part.base.term));
             facts.push(Fact::new("members", part.members));
             facts.push(Fact::new("offset", part.offset));
-            facts.push(Fact::new("bytes", format!("{} of {}", part.part.len(), part.total)));
+            facts.push(Fact::new("bytes", phrase::SHARE.write(&[&part.part.len(), &part.total])));
         }
         Message::InstallSnapshotReply { index, received, .. } => {
             facts.push(Fact::new("lastIncludedIndex", index));
@@ -167,15 +165,15 @@ fn facts(message: &Message) -> Vec<Fact> {
         Message::TimeoutNow { .. } => {}
         Message::Forward { request, .. } => {
             if let Some((client, seq)) = request.origin {
-                facts.push(Fact::new("request", format!("{seq} of {client}")));
+                facts.push(Fact::new("request", phrase::REQUEST.write(&[&seq, &client])));
             }
             facts.push(Fact::new("command", &request.command));
         }
         Message::ReadIndex { request: (client, seq), .. } => {
-            facts.push(Fact::new("for request", format!("{seq} of {client}")));
+            facts.push(Fact::new("for request", phrase::REQUEST.write(&[&seq, &client])));
         }
         Message::ReadIndexReply { request: (client, seq), index, .. } => {
-            facts.push(Fact::new("for request", format!("{seq} of {client}")));
+            facts.push(Fact::new("for request", phrase::REQUEST.write(&[&seq, &client])));
             facts.push(Fact::new("readIndex", index));
         }
     }
@@ -185,8 +183,8 @@ fn facts(message: &Message) -> Vec<Fact> {
 /// `put a 1 (term 2), noop (term 3)`, or `none`.
 fn entries_text(append: &AppendEntries) -> String {
     if append.entries.is_empty() {
-        return "none".to_string();
+        return phrase::NONE.text.to_string();
     }
-    let text = |entry: &Entry| format!("{} (term {})", entry.text(), entry.term);
+    let text = |entry: &Entry| phrase::ENTRY_WITH_TERM.write(&[&entry.text(), &entry.term]);
     append.entries.iter().map(text).collect::<Vec<_>>().join(", ")
 }

@@ -1,6 +1,6 @@
 //! The sentences for [`Note`]s: what happened, and the rule behind it.
 
-use crate::kv::{Command, Read, schedule_text};
+use crate::kv::{Command, Read, error_kind, outcome_text, schedule_text};
 use crate::protocol::view::{AppliedRequest, DescribeNote, Description, EventText, Landmark, LeadAttempt, Weight};
 use crate::protocol::{Sentence, node_id, reason, sentence};
 use crate::raft::{Applied, Note};
@@ -189,7 +189,20 @@ impl DescribeNote for Note {
                     Read::Local => ("it asked no other node, so the value may be stale", "unsafe"),
                 };
                 let result = schedule_text(&request.command, outcome);
-                (Story, section, sentence!("read-answered"(result, index, how), "{result} at entry {index}: {}", why))
+                let command = &request.command;
+                let text = sentence!(
+                    "read-answered"(
+                        result,
+                        index,
+                        how,
+                        command,
+                        outcome = outcome_text(outcome),
+                        error = error_kind(outcome)
+                    ),
+                    "{result} at entry {index}: {}",
+                    why
+                );
+                (Story, section, text)
             }
             Note::LeaseExpired => {
                 let text = sentence!("lease-expired"(), "loses its lease: no majority has renewed it in time");

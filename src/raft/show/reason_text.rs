@@ -1,7 +1,7 @@
 //! The clauses and rules for the reasons in [`Note`](crate::raft::Note)s: why a node campaigns, refuses its vote or
 //! skips an entry.
 
-use crate::kv::{Command, schedule_text};
+use crate::kv::{Command, error_kind, outcome_text, schedule_text};
 use crate::protocol::view::Weight;
 use crate::protocol::{Sentence, reason, sentence};
 use crate::raft::{Applied, CampaignReason, VoteRefusal};
@@ -123,12 +123,24 @@ impl Applied {
         let why = match self {
             Applied::Executed(outcome) => {
                 let result = schedule_text(command, outcome);
-                let text = sentence!("entry-applied"(index, result), "applies entry {index}: {result}");
+                let text = sentence!(
+                    "entry-applied"(
+                        index,
+                        result,
+                        command,
+                        outcome = outcome_text(outcome),
+                        error = error_kind(outcome)
+                    ),
+                    "applies entry {index}: {result}"
+                );
                 return (Weight::Story, "Raft §5.3", text);
             }
             Applied::Duplicate(outcome) => {
                 let result = schedule_text(command, outcome);
-                reason!("duplicate"(result), "it has already applied this request, {result}")
+                reason!(
+                    "duplicate"(result, command, outcome = outcome_text(outcome), error = error_kind(outcome)),
+                    "it has already applied this request, {result}"
+                )
             }
             Applied::Superseded => reason!("superseded"(), "the client has sent a later request since"),
             Applied::Expired => reason!("session-expired"(), "the client's session has expired"),

@@ -1,7 +1,7 @@
 //! What a Raft node adds to its events, see [`Remark`].
 
 use super::note_text::vote_refused;
-use crate::kv::{Read, Request, schedule_text};
+use crate::kv::{Read, Request, error_kind, outcome_text, schedule_text};
 use crate::protocol::{Remark, Sentence, already_counted, known_entries, nothing_new, reason, sentence};
 use crate::raft::progress::ProgressState;
 use crate::raft::state::Role;
@@ -11,9 +11,13 @@ use crate::types::{LogIndex, NodeId, Term};
 impl Raft {
     /// Says that a leader with the bug `local_read` has no lease or confirmation, although its note claims one.
     pub(in crate::raft) fn remark_on_unconfirmed_read(&self, request: &Request, how: Read) -> Option<Remark> {
-        let result = schedule_text(&request.command, &self.state_machine.store.get(request.command.key()?));
+        let command = &request.command;
+        let found = self.state_machine.store.get(command.key()?);
+        let result = schedule_text(command, &found);
+        let outcome = outcome_text(&found);
+        let error = error_kind(&found);
         Some(Remark::Rewording(sentence!(
-            "read-answered"(result, index = self.applied, how, unconfirmed = true),
+            "read-answered"(result, index = self.applied, how, command, outcome, error, unconfirmed = true),
             "{result} at entry {index}: because of a bug, it has not checked that it still leads"
         )))
     }

@@ -3,7 +3,7 @@
 use crate::kv::{Command, Read, ShownKeys};
 use crate::protocol::listed;
 use crate::protocol::view::{
-    Fact, NodeView, Peer, Retry, RoleMark, Slot, SlotKind, SnapshotProgress, SnapshotView, Tally, Window,
+    Fact, NodeView, Peer, Retry, RoleMark, Slot, SlotKind, SnapshotProgress, SnapshotView, Tally, Window, phrase,
 };
 use crate::raft::bugs::RaftBug;
 use crate::raft::progress::{Progress, ProgressState};
@@ -98,27 +98,27 @@ impl Raft {
     fn facts(&self, config: &Config) -> Vec<Fact> {
         let mut facts = vec![
             Fact::new("currentTerm", self.term),
-            Fact::new("votedFor", self.vote.map_or("none".to_string(), |id| id.to_string())),
-            Fact::new("last entry", format!("{} (term {})", self.log.last_index(), self.log.last_term())),
+            Fact::new("votedFor", self.vote.map_or(phrase::NONE.text.to_string(), |id| id.to_string())),
+            Fact::new("last entry", phrase::ENTRY_WITH_TERM.write(&[&self.log.last_index(), &self.log.last_term()])),
             Fact::new("commitIndex", self.commit),
             Fact::new("lastApplied", self.applied),
             Fact::new("members", self.members()),
         ];
         if config.has_bug(RaftBug::HalfQuorum) {
-            let size = |voters: NodeSet| format!("{} of {}", config.quorum_size(voters), voters.len());
+            let size = |voters: NodeSet| phrase::SHARE.write(&[&config.quorum_size(voters), &voters.len()]);
             facts.push(Fact::new("quorum", listed(self.members().quorums().map(size))));
         }
         if let Some(snapshot) = &self.snapshot {
             let index = snapshot.index;
             let term = snapshot.term;
             let bytes = snapshot.data.len();
-            facts.push(Fact::new("snapshot", format!("up to {index} (term {term}), {bytes} bytes")));
+            facts.push(Fact::new("snapshot", phrase::OWN_SNAPSHOT.write(&[&index, &term, &bytes])));
         }
         if let Some(incoming) = &self.incoming_snapshot {
             let index = incoming.index();
             let received = incoming.received();
             let total = incoming.total();
-            facts.push(Fact::new("snapshot on its way", format!("up to {index}, {received} of {total} bytes")));
+            facts.push(Fact::new("snapshot on its way", phrase::INCOMING_SNAPSHOT.write(&[&index, &received, &total])));
         }
         if self.flushed < self.log.last_index() {
             facts.push(Fact::new("on disk", self.flushed));
@@ -179,7 +179,7 @@ impl Leader {
             facts.push(Fact::new("requests held", self.held.len()));
         }
         if config.reads == Read::Lease {
-            facts.push(Fact::new("lease", if self.has_lease() { "held" } else { "none" }));
+            facts.push(Fact::new("lease", if self.has_lease() { phrase::HELD.text } else { phrase::NONE.text }));
         }
         if !self.reads.is_empty() {
             facts.push(Fact::new("reads that wait", self.reads.len()));

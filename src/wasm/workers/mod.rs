@@ -8,8 +8,10 @@ pub use fuzzer::{Fuzzer, JsFuzzerStatus};
 
 use wasm_bindgen::prelude::*;
 
-use super::{JsEntries, plain, refuse, scenario};
+use super::{JsEntries, add_phrases, get, plain, refuse, scenario, set};
 use crate::exercise::AnyKind;
+use crate::playground::client_history;
+use crate::protocol::view::Phrase;
 use crate::scenario::Run;
 
 #[wasm_bindgen]
@@ -36,7 +38,17 @@ pub fn check_linearizability(entries: &JsEntries) -> Result<JsLinearizabilityRep
     let mut run = Run::new(&scenario(entries)?).map_err(refuse)?;
     run.record();
     run.open().map_err(refuse)?;
-    Ok(plain(&run.cluster().check_linearizability(MAX_STEPS))?)
+
+    let (report, sentences) = client_history::check(run.cluster(), MAX_STEPS);
+    let object: JsLinearizabilityReport = plain(&report)?;
+    let answers = report.requests.iter().map(|request| Phrase::of_label(request.answer.as_ref()?));
+    add_phrases(&get(&object, "requests"), answers)?;
+    for (key, why) in js_sys::Array::from(&get(&object, "keys")).iter().zip(sentences) {
+        let phrases: Vec<Phrase> = why.iter().map(|sentence| Phrase::with_text(sentence).0).collect();
+        set(&key, "phrases", &plain(&phrases)?);
+    }
+    set(&object, "phrase", &plain(&report.not_guaranteed_because.and_then(Phrase::of_detail))?);
+    Ok(object)
 }
 
 /// The later kinds have a signature of their own, so that all other calls keep their type. An argument of the type

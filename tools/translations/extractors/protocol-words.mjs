@@ -1,10 +1,13 @@
 // The words of the protocols that a picture shows. www/core/model/protocol-words.js looks them up.
+import { phraseMessages } from '../rust-phrases.mjs';
 import { findInRust, plainMessages } from '../rust-words.mjs';
 
 /** @import { Message } from '../po-files.mjs' */
 /** @import { ProtocolCard } from '../../../www/core/model/types.js' */
 
 const TIMER_FILES = ['src/raft/timer.rs', 'src/protocols/multi_paxos/mod.rs', 'src/simple_protocol/context.rs'];
+/** For each `error_kind` of src/kv.rs, the label that has its English. */
+const ERROR_LABELS = { exists: 'label.key-exists', missing: 'label.key-not-found' };
 
 /**
  * @param {any} wasm
@@ -20,25 +23,16 @@ function commitWordsOf(wasm, protocol) {
 
 /** The labels of messages and the failures in answers. */
 function labelMessages() {
-  const labels = [
-    ...findInRust(['src/raft/show/message_view.rs'], /=> "([^"]+)"\.to_string\(\)/g),
-    ...findInRust(['src/protocols/multi_paxos/message.rs'], /"([^"]+)"\.into\(\)/g),
-    ...findInRust(['src/sim/payload.rs'], /Sign::Minus, "([^"]+)"/g),
-  ];
-  /** @type {(key: string, file: string, pattern: RegExp, value: string) => Message} */
-  const withValue = (key, file, pattern, value) => {
-    const [english] = findInRust([file], pattern);
-    return { key, english: english.replace(/\{\w*\}/, `{${value}}`), values: [value], sources: [file] };
-  };
-  const contentFile = 'src/protocol/view/content.rs';
+  const labels = phraseMessages('LABELS', 'label');
+  const errors = Object.entries(ERROR_LABELS).map(([error, labelKey]) => ({
+    key: `error.${error}`,
+    english: `${labels.find(({ key }) => key === labelKey)?.english}`.replace(': {key}', ''),
+    values: [],
+    note: "The store's answer, in a sentence about a command.",
+  }));
   return [
-    ...plainMessages('label', labels, 'Written on a message in flight, so keep it short.'),
-    withValue('label.ask', 'src/sim/payload.rs', /Redirect\(Some.*format!\("([^"]+)"/g, 'leader'),
-    withValue('label.keys', 'src/protocols/eventual.rs', /format!\("(\{\} keys)"/g, 'count'),
-    withValue('content.key_exists', 'src/kv.rs', /KeyExists\(key\) => write!\(f, "([^"]+)"/g, 'key'),
-    withValue('content.key_not_found', 'src/kv.rs', /KeyNotFound\(key\) => write!\(f, "([^"]+)"/g, 'key'),
-    withValue('content.entries', contentFile, /fn entries_label[^"]*"([^"]+)"/g, 'count'),
-    withValue('content.snapshot', contentFile, /fn snapshot_label[^"]*"([^"]+)"/g, 'index'),
+    ...labels.map((label) => ({ ...label, note: 'Written on a message in flight, so keep it short.' })),
+    ...errors,
   ];
 }
 

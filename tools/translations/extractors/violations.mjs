@@ -1,5 +1,6 @@
 // The guarantees, their violations and the gaps in their checks, from the Rust source.
 import { readableName } from '../../../www/core/model/format.js';
+import { phraseMessages } from '../rust-phrases.mjs';
 import { scanSentences } from '../rust-sentences.mjs';
 import { findInRust } from '../rust-words.mjs';
 
@@ -32,17 +33,20 @@ const guarantees = () =>
   });
 
 /** @returns {Message[]} */
-const gaps = () =>
-  findInRust(GAP_FILES, GAP).map((code) => {
+function gaps() {
+  const sentences = findInRust(GAP_FILES, GAP).map((code) => {
     const [, cause] = /Gap::(\w+)/.exec(code) ?? [];
     const [, literal] = /"([^"]*)"/.exec(code) ?? [];
-    return {
-      key: `gap.${valueOf(cause)}`,
-      english: literal.replace(/\\\n\s*/g, '').replace(/\{\w+\}/g, '…'),
-      values: ['guarantee'],
-      note: 'Why a guarantee is not fully checked. A translation has only its name, {guarantee}, and no details.',
-    };
+    return [valueOf(cause), literal.replace(/\\\n\s*/g, '')];
   });
+  const notPromised = phraseMessages('DETAILS', 'detail').find(({ key }) => key === 'detail.unchecked');
+  return [['not-promised', `${notPromised?.english}`], ...sentences].map(([cause, english]) => ({
+    key: `gap.${cause}`,
+    english: english.replace(/\{\w+\}/g, '…'),
+    values: ['guarantee'],
+    note: 'Why a guarantee is not fully checked. A translation has only its name, {guarantee}, and no details.',
+  }));
+}
 
 /** @returns {Message[]} */
 const violations = () =>

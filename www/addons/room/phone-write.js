@@ -87,8 +87,11 @@ export class PhoneWrite {
     }
     if (write.isOk) return { text: texts.done({ command }), tone: 'ok' };
     if (!clientNumber) return { text: texts.notSent({ command }), tone: 'failed' };
-    if (write.answer === 'no answer') return { text: texts.noAnswer({ command }), tone: 'failed' };
-    return { text: texts.failed({ command, answer: labelText(write.answer, language.tag) }), tone: 'failed' };
+    if (write.phrase?.kind === 'no-answer') return { text: texts.noAnswer({ command }), tone: 'failed' };
+    return {
+      text: texts.failed({ command, answer: labelText(write.answer, language.tag, write.phrase) }),
+      tone: 'failed',
+    };
   }
 
   /**

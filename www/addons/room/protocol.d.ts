@@ -155,13 +155,14 @@ export interface LogEntry {
 
 /** The parts of the text of a `RequestMessage`. */
 export interface MessageContent {
-  protocol: string;
   kind: string;
   isDuplicate: boolean;
   /** Only for a message from or to a client, which shows this in place of its fields. */
   label?: string;
   /** Each with its name and its value. */
   fields: Array<[string, string]>;
+  /** What the label says, or else each field, for translations. */
+  phrases: Array<Array<Phrase>>;
 }
 
 /** A set of nodes, as a bit mask. Iterates in order of the IDs. */
@@ -206,6 +207,14 @@ export interface Part {
   title: string;
   /** The shipped story whose translations fit. */
   story?: string;
+}
+
+/** What a short text says, for the page to translate. Kinds and values can change with any release. */
+export interface Phrase {
+  /** Selects the wording: `redirect`. */
+  kind: string;
+  /** What it names. The value `why` is the kind of a phrase within this one. */
+  values: Record<string, string | number | boolean>;
 }
 
 /** What is on screen: the title page, a part of the lecture, the cluster of the class, or the end. */
@@ -326,6 +335,8 @@ export interface RequestSummary {
   /** From the first attempt to the answer. */
   duration?: number;
   answer?: string;
+  /** What the answer says, for translations. It is JSON here, because `steer` cannot read a `Phrase` back. */
+  phrase?: Phrase;
   isOk?: boolean;
 }
 
@@ -586,6 +597,8 @@ export interface Write {
   /** The simulated client that has taken it. */
   client?: string;
   answer?: string;
+  /** What the answer says, for translations. */
+  phrase?: Phrase;
   isOk?: boolean;
 }
 

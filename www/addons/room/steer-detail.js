@@ -208,7 +208,7 @@ export class Detail {
           commandText(each.text),
           formatMoment(each.at),
           duration(each.duration),
-          each.answer === undefined ? '–' : labelText(each.answer, tag),
+          each.answer === undefined ? '–' : labelText(each.answer, tag, each.phrase),
         ]),
       )}`;
   }
@@ -218,7 +218,7 @@ export class Detail {
    * @param {NonNullable<Row['client']>} client
    * @param {NonNullable<Row['request']>} request
    */
-  #request(row, client, { number, text, at, answer, duration: micros }) {
+  #request(row, client, { number, text, at, answer, phrase, duration: micros }) {
     this.#load(row, client.id, number);
     const { messages = [], error = '' } = this.#history.id === row.id ? this.#history : {};
     const tag = this.#tag;
@@ -227,7 +227,7 @@ export class Detail {
     // Of an old request, only the messages are up to date.
     const withoutAnswer = row.isOld ? texts.sent({ time }) : texts.waits({ time });
     const outcome = answer
-      ? texts.answered({ time, duration: duration(micros), answer: labelText(answer, tag) })
+      ? texts.answered({ time, duration: duration(micros), answer: labelText(answer, tag, phrase) })
       : withoutAnswer;
     return html`<h3>${texts.heading({ number, client: localName(client.id, tag), command: commandText(text) })}</h3>
       <p>${outcome}</p>

@@ -15,11 +15,11 @@ import { steerTexts } from './texts/steer.js';
  * @param {MessageContent} content
  * @param {string} tag of a translation
  */
-function translateContent({ protocol, kind, isDuplicate, label, fields }, tag) {
+function translateContent({ kind, isDuplicate, label, fields, phrases }, tag) {
   const fieldTexts = fields.map(
-    ([name, value]) => `${factName(name, tag)} ${fieldValue({ name, value }, protocol, tag)}`,
+    ([name, value], at) => `${factName(name, tag)} ${fieldValue({ name, value, phrases: phrases[at] }, tag)}`,
   );
-  const details = label === undefined ? joinItems(fieldTexts, tag) : labelText(rewordValue(label), tag);
+  const details = label === undefined ? joinItems(fieldTexts, tag) : labelText(rewordValue(label), tag, phrases[0][0]);
   return steerTexts(tag).message({ kind: messageKindName(kind, tag), isDuplicate, details });
 }
 

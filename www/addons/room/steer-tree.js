@@ -93,7 +93,7 @@ export class Tree {
     /** @type {Item[]} */
     const children = client.latest.map((request) => {
       const label = commandText(request.text);
-      const hint = request.answer === undefined ? texts.noAnswer : labelText(request.answer, tag);
+      const hint = request.answer === undefined ? texts.noAnswer : labelText(request.answer, tag, request.phrase);
       return { ...subject, request, id: `${id}-${request.number}`, label, hint, children: [] };
     });
     // Newer requests do not take away the one that the user is reading.

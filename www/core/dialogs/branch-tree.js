@@ -22,30 +22,15 @@ export function buildBranchTree(branches) {
 }
 
 /**
- * The name of a branch in the reader's language. A saved run stores a default name as if the user had typed it, so only
- * its form tells it apart.
- *
- * @param {string} name
- * @param {string} tag of a language
- */
-export function localBranchName(name, tag) {
-  const texts = branchTexts(tag).defaultName;
-  if (name === 'first run') return texts.first;
-  const [, step, time] = /^(?:from|(.+) at) ([\d.]+[um]?s)$/.exec(name) ?? [];
-  if (!time) return name;
-  return step ? texts.step({ step, time }) : texts.empty({ time });
-}
-
-/**
  * A title for each branch id. Branches with the same name also get their number.
  *
  * @param {BranchCard[]} branches
- * @param {string} [tag] of a language
+ * @param {import('../texts/languages.js').Language} language
  * @returns {Map<number, string>}
  */
-export function branchTitles(branches, tag = 'en') {
+export function branchTitles(branches, { translate }) {
   const isShared = (/** @type {string} */ name) => branches.filter((other) => other.name === name).length > 1;
-  return new Map(branches.map(({ id, name }) => [id, localBranchName(name, tag) + (isShared(name) ? ` (${id})` : '')]));
+  return new Map(branches.map(({ id, name }) => [id, translate(name, 'branch') + (isShared(name) ? ` (${id})` : '')]));
 }
 
 /**

@@ -76,7 +76,7 @@ class BranchesDialog {
 
   render() {
     const branches = this.#app.session.branches();
-    const titles = branchTitles(branches, this.#app.language.tag);
+    const titles = branchTitles(branches, this.#app.language);
     const longest = Math.max(1, ...branches.map(({ end }) => end));
     render(
       html`<p class="muted">${this.#texts.introduction}</p>

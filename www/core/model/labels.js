@@ -215,12 +215,12 @@ export function nodeFacts(card, vocabulary, tag) {
  * @returns {string}
  */
 export function messageLabel(message, vocabulary, tag = 'en') {
-  const { kind, from, to, label, content, sign } = message;
+  const { kind, from, to, label, content, phrase, sign } = message;
   const texts = labelTexts(tag).message;
   const parts = [
     texts.kindAndRoute({ kind: messageKindName(kind, tag), from: localName(from, tag), to: localName(to, tag) }),
   ];
-  if (label) parts.push(commandLabel(content) ?? labelText(reword(label), tag, content));
+  if (label) parts.push(commandLabel(content) ?? labelText(reword(label), tag, phrase));
   if (sign) parts.push(sign === 'plus' ? texts.yes : texts.no);
   return joinItems([...parts, ...messageState(message, vocabulary, tag)], tag);
 }
@@ -242,7 +242,7 @@ export function clientLabel(client, tag = 'en') {
     parts.push(texts.idle);
   }
   if (client.queued > 0) parts.push(texts.queued({ count: client.queued }));
-  if (last) parts.push(texts.answer({ request: contentText(last), answer: labelText(last.answer, tag, last.outcome) }));
+  if (last) parts.push(texts.answer({ request: contentText(last), answer: labelText(last.answer, tag, last.phrase) }));
   return joinItems(parts, tag);
 }
 

@@ -188,7 +188,7 @@ function fieldLines(fields, entries) {
  */
 export function messageHeading(message, view, vocabulary, { fields, explanation, tag }) {
   const texts = labelTexts(tag);
-  const { content, label } = message;
+  const { content, label, phrase } = message;
   const command = commandLabel(content);
   const ownWording = wordingOf(message, view, vocabulary, fields);
   const wording = ownWording ?? (command ? 'withCommand' : 'other');
@@ -198,7 +198,7 @@ export function messageHeading(message, view, vocabulary, { fields, explanation,
     from: displayName(view, message.from, tag),
     to: displayName(view, message.to, tag),
     name: messageKindName(message.kind, tag),
-    what: command ?? labelText(label, tag, content),
+    what: command ?? labelText(label, tag, phrase),
     term: message.epoch?.text,
     match: numberIn(fields, 'matchIndex'),
   };

@@ -6,7 +6,7 @@
 import { nameTexts } from './texts/names.js';
 import { protocolWordTexts } from './texts/protocol-words.js';
 
-/** @import { LabelContent } from './types.js' */
+/** @import { Phrase } from './types.js' */
 
 /**
  * @param {string} group
@@ -38,31 +38,12 @@ export const commitWord = wordsOf('commit');
 export const timerName = wordsOf('timer');
 
 /**
- * These come without a content. An answer lacks it in a history.
- *
- * @type {[key: string, pattern: RegExp][]}
- */
-const TEXTS_WITH_VALUES = [
-  ['label.ask', /^ask (?<leader>n\d+)$/],
-  ['label.keys', /^(?<count>\d+) keys$/],
-  ['content.key_exists', /^key already exists: (?<key>\S+)$/],
-  ['content.key_not_found', /^key not found: (?<key>\S+)$/],
-];
-
-/**
  * The label of a message, or the answer that a client has got: `vote?`, `ask n2`, `key not found: x`. Commands and
  * values stay as they are.
  *
  * @param {string} label
  * @param {string} tag of a language
- * @param {LabelContent} [content] the `content` of the message, or the `outcome` of the request
+ * @param {Phrase | undefined} phrase of the message or the request
  */
-export function labelText(label, tag, content) {
-  const texts = protocolWordTexts(tag);
-  if (content) return texts[`content.${content.type}`]?.(content) ?? label;
-  for (const [key, pattern] of TEXTS_WITH_VALUES) {
-    const values = pattern.exec(label)?.groups;
-    if (values) return texts[key]?.(values) ?? label;
-  }
-  return texts[`label.${label}`]?.() ?? label;
-}
+export const labelText = (label, tag, phrase) =>
+  (phrase && protocolWordTexts(tag)[`label.${phrase.kind}`]?.(phrase.values)) ?? label;

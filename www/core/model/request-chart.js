@@ -61,12 +61,11 @@ const TIME_WIDTH = 84;
  * @param {ClientRequest} request
  * @param {string} [tag] of a language
  */
-export function shortAnswer({ answer, returned }, tag = 'en') {
+export function shortAnswer({ answer, phrase, returned }, tag = 'en') {
   if (returned === undefined) return '?';
-  // A history has only the text of an answer.
-  if (answer?.startsWith('key already exists: ')) return labelTexts(tag).request.keyExists;
-  if (answer?.startsWith('key not found: ')) return labelTexts(tag).request.keyNotFound;
-  return labelText(answer ?? '', tag);
+  if (phrase?.kind === 'key-exists') return labelTexts(tag).request.keyExists;
+  if (phrase?.kind === 'key-not-found') return labelTexts(tag).request.keyNotFound;
+  return labelText(answer ?? '', tag, phrase);
 }
 
 /**
@@ -77,12 +76,13 @@ export function shortAnswer({ answer, returned }, tag = 'en') {
  * @param {KeyReport} report
  * @param {string} [tag] of a language
  */
-export function describeRequest({ client, text, answer, returned, asked, ended }, number, { verdict }, tag = 'en') {
+export function describeRequest(request, number, { verdict }, tag = 'en') {
+  const { client, text, answer, phrase, returned, asked, ended } = request;
   const texts = labelTexts(tag).request;
   const parts = [texts.sent({ client, request: text, time: formatMoment(asked.at) })];
   if (!ended) parts.push(texts.open);
   else if (returned === undefined) parts.push(texts.abandoned({ time: formatMoment(ended.at) }));
-  else parts.push(texts.answered({ answer: labelText(`${answer}`, tag), time: formatMoment(ended.at) }));
+  else parts.push(texts.answered({ answer: labelText(`${answer}`, tag, phrase), time: formatMoment(ended.at) }));
   if (number !== undefined) parts.push(texts.ordered({ number }));
   else if (verdict === 'linearizable') parts.push(texts.withoutEffect);
   return joinItems(parts, tag);

@@ -41,6 +41,7 @@
 /** @typedef {import('../../../src/wasm/wasm.js').Tally} Tally */
 /** @typedef {import('../../../src/wasm/wasm.js').Quorum} Quorum */
 /** @typedef {import('../../../src/wasm/wasm.js').LabelContent} LabelContent */
+/** @typedef {import('../../../src/wasm/wasm.js').Phrase} Phrase */
 /** @typedef {import('../../../src/wasm/wasm.js').SnapshotProgress} SnapshotProgress */
 /** @typedef {import('../../../src/wasm/wasm.js').RoleMark} RoleMark */
 /** @typedef {import('../../../src/wasm/wasm.js').Shape} Shape */

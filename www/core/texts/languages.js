@@ -11,9 +11,9 @@ import { stageTexts } from './stage.js';
  * @property {string} tag `en`
  * @property {ReturnType<typeof stageTexts>} texts
  * @property {import('./find-terms.js').Glossary} glossary
- * @property {(text: string, source?: import('./by-kind.js').Source | BareClaim[]) => string}
+ * @property {(text: string, source?: import('./by-kind.js').Source | BareClaim[] | 'branch' | 'citation') => string}
  *   translate what a shipped story or the simulation says; other texts stay as they are. `source` is the event or the
- *   refusal that the text tells, or the claims that it consists of.
+ *   refusal that the text tells, the claims that it consists of, or what it is if it is no sentence.
  */
 
 /** @import { BareClaim } from '../model/types.js' */

@@ -52,12 +52,20 @@ export const violationValues = ({ text, kind, values }) => (kind ? { ...values, 
  */
 export function wordViolation(values, tag) {
   const translation = violationTexts(tag)[`kind.${values.violation}`];
-  if (!translation) return `${values.text ?? ''}`;
+  return translation ? translation(withPageNames(values, tag)) : `${values.text ?? ''}`;
+}
 
+/**
+ * The values of a violation or of its evidence, with commands and names as the page writes them.
+ *
+ * @param {Values} values
+ * @param {string} tag of a language
+ */
+export function withPageNames(values, tag) {
   const named = { ...values };
   for (const [name, value] of Object.entries(values)) {
-    // A key is the user's word, even if it looks like a client.
-    if (typeof value === 'string' && name !== 'key') named[name] = localName(rewordValue(value), tag);
+    const isUsersWord = name === 'key' || name === 'value';
+    if (typeof value === 'string' && !isUsersWord) named[name] = localName(rewordValue(value), tag);
   }
-  return translation(named);
+  return named;
 }

@@ -62,7 +62,7 @@ class BreakView {
     this.#app = app;
     this.#page = page;
     this.#rules = listRules(app.session.wasm);
-    this.#list = new RuleList(() => this.#render(), app.language.tag);
+    this.#list = new RuleList(() => this.#render(), app.language);
     this.#search = new Search(app, () => {
       this.#runChooser.update();
       this.#render();

@@ -32,7 +32,7 @@ function toggleOnEnter({ key, repeat: isHeld, currentTarget }) {
 
 export class RuleList {
   #onChange;
-  #tag;
+  #language;
   #showsAll = false;
   /** Shows only the rules that protect this guarantee; empty shows all. */
   #guarantee = '';
@@ -42,11 +42,15 @@ export class RuleList {
 
   /**
    * @param {() => void} onChange
-   * @param {string} tag of a language
+   * @param {import('../../core/texts/languages.js').Language} language
    */
-  constructor(onChange, tag) {
+  constructor(onChange, language) {
     this.#onChange = onChange;
-    this.#tag = tag;
+    this.#language = language;
+  }
+
+  get #tag() {
+    return this.#language.tag;
   }
 
   get #texts() {
@@ -148,7 +152,7 @@ export class RuleList {
     const sentence = bugSentence(rule.name, this.#tag) ?? asClause(rule.sentence);
     return html`<p>${this.#texts.now({ sentence })}</p>
       <p>
-        ${citation(rule.section, this.#tag)} ·
+        ${citation(rule.section, this.#language)} ·
         <button type="button" class="link" aria-expanded=${this.#showsCode} @click=${toggle}>
           ${this.#showsCode ? this.#texts.hideCode : this.#texts.showCode}
         </button>

@@ -46,12 +46,12 @@ function tellMainEvent(session, weightiest, events, language) {
  * @param {(id: string) => string} nameOf
  * @param {string} tag of a language
  */
-function tellArrival({ from, to, kind, shape, label, content }, nameOf, tag) {
+function tellArrival({ from, to, kind, shape, label, content, phrase }, nameOf, tag) {
   const words = diagramTexts(tag).step;
   const ends = { who: nameOf(to), from: nameOf(from) };
   const concernsClient = shape === 'tag' && label;
   if (!concernsClient) return words.receives({ ...ends, kind: messageKindName(kind, tag) });
-  return words.receivesRequest({ ...ends, label: commandLabel(content) ?? labelText(label, tag, content) });
+  return words.receivesRequest({ ...ends, label: commandLabel(content) ?? labelText(label, tag, phrase) });
 }
 
 /**

@@ -6,7 +6,7 @@ import { truncate } from '../../core/model/format.js';
 import { frameMessage } from '../stage/frame.js';
 import { drawMessage } from '../stage/message-shapes.js';
 import { round } from '../stage/text.js';
-import { entryText, messageText } from '../stage/words.js';
+import { localWords } from '../stage/words.js';
 import { PEN, UNIT } from './canvas.js';
 import { lastUpTo } from './step-graph.js';
 import { halfThickness } from './paint-lanes.js';
@@ -173,8 +173,7 @@ function drawLabel(card, tag) {
   // A pill without a text of its own names the type of its message.
   const fallback = kind === 'ask' || kind === 'other' ? messageKindName(card.kind, tag) : '';
   const text = message.text || fallback;
-  const translate = message.kind === 'entry' ? entryText : messageText;
-  const labels = (message.labels ?? [text]).map((each) => truncate(translate(each, { tag }), MAX_LABEL_LETTERS));
+  const labels = localWords({ ...message, text }, { tag }).labels.map((each) => truncate(each, MAX_LABEL_LETTERS));
   return drawMessage({ kind, text, labels }, PEN);
 }
 

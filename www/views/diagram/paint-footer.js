@@ -4,7 +4,7 @@ import { epochClass } from '../../core/model/epoch-colors.js';
 import { truncate } from '../../core/model/format.js';
 import { frameEntry } from '../stage/frame.js';
 import { round, textAt, textWidth } from '../stage/text.js';
-import { entryText } from '../stage/words.js';
+import { localWords } from '../stage/words.js';
 import { FOOTER, TEXT } from './canvas.js';
 import { formatTime } from './describe.js';
 import { diagramTexts } from './texts.js';
@@ -56,7 +56,7 @@ export function paintFooter(canvas, steps) {
  */
 function commitText({ first, last, slot }, tag) {
   if (first < last) return `${first}–${last}`;
-  return slot ? `${last}: ${truncate(entryText(frameEntry(slot).text, { tag }), MAX_CHIP_LETTERS)}` : String(last);
+  return slot ? `${last}: ${truncate(localWords(frameEntry(slot), { tag }).text, MAX_CHIP_LETTERS)}` : String(last);
 }
 
 /**

@@ -8,7 +8,7 @@ import { withEpochColors } from '../../core/model/epoch-colors.js';
 import { findObserver, hasMembershipChanged, markJoiningNodes, quorumsOf } from '../../core/model/membership.js';
 import { withRivalCommits } from '../../core/model/rival-commits.js';
 import { tracksCommits } from '../../core/model/selectors.js';
-import { wordsOf } from './frame-words.js';
+import { meaningOf, wordsOf } from './frame-words.js';
 import { ROLE_MARK } from './role-marks.js';
 
 /** @typedef {import('../../core/model/types.js').View} View */
@@ -16,6 +16,7 @@ import { ROLE_MARK } from './role-marks.js';
 /** @typedef {import('../../core/model/types.js').Message} Message */
 /** @typedef {import('../../core/model/types.js').ClientCard} ClientCard */
 /** @typedef {import('../../core/model/types.js').RoleMark} RoleMark */
+/** @typedef {import('./frame-words.js').Meaning} Meaning */
 
 /**
  * What the vocabulary of the protocol calls an epoch. It has a color only if that is not its usual one.
@@ -30,6 +31,7 @@ import { ROLE_MARK } from './role-marks.js';
  * @property {string} text `x=7`
  * @property {string[]} [labels] what the picture writes in place of `text`, from long to short
  * @property {string[]} [lines] the first label of a configuration, broken into two lines
+ * @property {Meaning['content']} [content]
  * @property {string} [key] that its command writes
  * @property {string} digest two logs have the same entry at an index if these are equal. In Multi-Paxos, their epochs
  *   can differ all the same.
@@ -121,7 +123,7 @@ import { ROLE_MARK } from './role-marks.js';
 /**
  * Consecutive entries of one epoch in a message.
  *
- * @typedef {Pick<Entry, 'text' | 'labels'> & { epoch?: Epoch, count: number }} Run
+ * @typedef {Pick<Entry, 'text' | 'labels' | 'content'> & { epoch?: Epoch, count: number }} Run
  */
 
 /**
@@ -132,6 +134,8 @@ import { ROLE_MARK } from './role-marks.js';
  * @property {MessageKind} kind
  * @property {string} text
  * @property {string[]} [labels] as for an entry
+ * @property {Meaning['content']} [content]
+ * @property {Meaning['phrase']} [phrase]
  * @property {Epoch} [epoch] of its sender; missing in a message with entries, whose own epochs can be older
  * @property {Run[]} [runs] its entries, if their epochs are known
  * @property {boolean} [isVote] whether it answers a Raft candidate
@@ -144,12 +148,14 @@ import { ROLE_MARK } from './role-marks.js';
  * @property {string} id
  * @property {string} [to] the node that it talks to
  * @property {string} [request]
+ * @property {Meaning['content']} [content] of the request
  * @property {string} [wanted] the key whose value it waits for
  * @property {string} [answer] missing while it waits
  * @property {string} [value] that it has read
  * @property {{ node: string, key: string }} [read] the store that has answered its request for a value
  * @property {boolean} [isOk]
  * @property {string} [failure] the end of `answer` if it is not ok: `refused`, `not found`
+ * @property {Meaning} [cause] of the failure
  * @property {boolean} [isDisconnected] whether all its links lose every message
  */
 
@@ -347,7 +353,7 @@ function isMember({ id }, view) {
  */
 export function frameEntry({ index, epoch, text, content, kind, digest, committed }) {
   const words = wordsOf(text, kind === 'empty' ? { type: 'noop' } : content);
-  return { index, epoch, digest, isCommitted: committed, ...words };
+  return { index, epoch, digest, isCommitted: committed, ...words, ...meaningOf(content) };
 }
 
 /**
@@ -451,19 +457,21 @@ function frameClient({ id, running, last, leader }) {
   const to = running?.to ?? leader;
   if (running) {
     const request = wordsOf(running.text, running.content).text;
-    return { id, to, request, ...(running.content?.type === 'get' && { wanted: running.content.key }) };
+    const wanted = running.content?.type === 'get' && { wanted: running.content.key };
+    return { id, to, request, ...meaningOf(running.content), ...wanted };
   }
   if (!last) return { id, to };
-  const { content, outcome } = last;
+  const { content, outcome, phrase } = last;
   const request = wordsOf(last.text, content).text;
+  const client = { id, to, request, ...meaningOf(content) };
   if (last.ok) {
     const hasReadValue = content?.type === 'get' && outcome?.type === 'value';
-    if (!hasReadValue) return { id, to, request, isOk: true, answer: request };
-    return { id, to, request, isOk: true, answer: `${content.key}=${outcome.value}`, value: outcome.value };
+    if (!hasReadValue) return { ...client, isOk: true, answer: request };
+    return { ...client, isOk: true, answer: `${content.key}=${outcome.value}`, value: outcome.value };
   }
   const failure = wordsOf(last.answer, outcome).text;
   const subject = outcome?.type === 'key_not_found' ? outcome.key : request;
-  return { id, to, request, isOk: false, failure, answer: `${subject} ${failure}` };
+  return { ...client, isOk: false, failure, cause: meaningOf(outcome, phrase), answer: `${subject} ${failure}` };
 }
 
 /**
@@ -484,7 +492,7 @@ function readOf(id, { reads }) {
  * @returns {FrameMessage}
  */
 export function frameMessage(message, carried) {
-  const { id, from, to, label, content, epoch, lost, held } = message;
+  const { id, from, to, label, content, phrase, epoch, lost, held } = message;
   const kind = messageKind(message);
   return {
     id,
@@ -492,11 +500,17 @@ export function frameMessage(message, carried) {
     to,
     kind,
     epoch: kind === 'entry' ? undefined : epoch,
-    runs: carried?.map((run) => ({ epoch: run.epoch, count: run.count, ...wordsOf(run.text, run.content) })),
+    runs: carried?.map((run) => ({
+      epoch: run.epoch,
+      count: run.count,
+      ...wordsOf(run.text, run.content),
+      ...meaningOf(run.content),
+    })),
     isVote: message.kind === 'RequestVoteReply' || undefined,
     isLost: lost !== undefined,
     isHeld: held,
     ...wordsOf(label, content),
+    ...meaningOf(content, phrase),
   };
 }
 

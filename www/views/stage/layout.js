@@ -11,8 +11,9 @@
 import { configurationHeight, shownConfiguration } from './configurations.js';
 import { findBandOwner } from './counts.js';
 import { easedProgress } from './curves.js';
+import { NO_OP } from './frame-words.js';
 import { layoutFooter } from './layout-footer.js';
-import { GAP, LINE_HEIGHT, NO_OP, twoLineHeight } from './log-shapes.js';
+import { GAP, LINE_HEIGHT, twoLineHeight } from './log-shapes.js';
 import { lowestPointedRow } from './pointers.js';
 import { sameData } from './same-data.js';
 import { storeOf } from './store-shapes.js';

@@ -3,8 +3,9 @@
 // first that fits is drawn. An entry's detail is its epoch, or a note that it is a retry.
 
 import { joinItems } from '../../core/model/punctuation.js';
+import { NO_OP } from './frame-words.js';
 import { BASELINE, SMALL_TEXT, fitSize, label, round, smallFontSize, textAt, textWidth } from './text.js';
-import { entryText, epochTexts, textsOf } from './words.js';
+import { epochTexts, localWords, textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').Entry} Entry */
 /** @typedef {import('./frame.js').Epoch} Epoch */
@@ -28,9 +29,6 @@ export const LINE_HEIGHT = 1.15;
 const STRIKE_WIDTH = 0.14;
 /** The size of a single line of text, as a share of the height of its row, at most. */
 const ONE_LINE_SHARE = 0.62;
-
-/** The text of an entry without a command. */
-export const NO_OP = 'no-op';
 
 /**
  * The attributes of the rectangle that fills a row of this size, with a gap above and below it.
@@ -66,7 +64,7 @@ function retryTexts({ isSkipped }, pen) {
   return isSkipped ? [skipped, `↻ ${skippedShort}`, retry] : [repeated, `↻ ${repeatedShort}`, retry];
 }
 
-/** @typedef {Pick<Entry, 'text' | 'labels' | 'lines' | 'isRefused' | 'retry'> & { epoch?: Epoch }} ShownEntry */
+/** @typedef {Pick<Entry, 'text' | 'labels' | 'lines' | 'content' | 'isRefused' | 'retry'> & { epoch?: Epoch }} ShownEntry */
 
 /**
  * The wordings of what an entry says besides its command: its epoch, or that it is a retry. A retry can do without its
@@ -277,15 +275,14 @@ export function drawEntryText(entry, width, height, pen) {
   const hasTwoLines = details.length > 0 && height >= twoLineHeight(pen);
   const drawText = hasTwoLines ? textOnTwoLines : textOnOneLine;
   const room = width - PADDING;
-  const localize = (/** @type {string} */ text) => entryText(text, pen);
-  const lines = entry.lines?.map(localize);
+  const { labels, lines } = localWords(entry, pen);
   const wrapped = hasTwoLines ? wrappedText({ ...entry, lines }, details, room, height, pen) : undefined;
   // If the servers of a configuration fit at the smallest font size, they are preferred to a larger "config".
   const spaced = lines?.join(' ') ?? '';
   const names = [spaced, spaced.replace(' → ', '→')].find((text) => textWidth(text, pen.minFontSize ?? 0) <= room);
   const { noOp, noOpShort } = textsOf(pen).entry;
-  const labels = entry.labels ?? (entry.text === NO_OP ? [noOp, noOpShort] : [entry.text]);
-  const shown = { ...entry, labels: names ? [names] : labels.map(localize) };
+  const wordings = entry.text === NO_OP && !entry.labels ? [noOp, noOpShort] : labels;
+  const shown = { ...entry, labels: names ? [names] : wordings };
   return wrapped ?? drawText(shown, details, room, height, pen);
 }
 

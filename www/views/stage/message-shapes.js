@@ -4,7 +4,7 @@
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { ENTRY_CORNER, GAP, drawEntryText, drawSnapshot, twoLineHeight } from './log-shapes.js';
 import { BASELINE, fit, round, smallFontSize, textAt, textWidth } from './text.js';
-import { entryText, epochTexts, messageText, textsOf } from './words.js';
+import { epochTexts, localWords, textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').FrameMessage} FrameMessage */
 /** @typedef {import('./frame.js').Run} Run */
@@ -72,14 +72,17 @@ export const isSymbol = (message) => message.kind === 'ping' || isYesOrNo(messag
 /**
  * The shapes of a message of any kind. The first shape is its outline, from which callers read its size.
  *
- * @param {Pick<FrameMessage, 'kind' | 'text' | 'labels' | 'runs'>} message
+ * @param {Pick<FrameMessage, 'kind' | 'text' | 'labels' | 'content' | 'phrase' | 'runs'>} message
  * @param {Pen} pen
  * @param {{ isChip?: boolean, isFlat?: boolean }} [options] `isFlat` puts an entry's text on one line
  * @returns {Shape[]}
  */
-export function drawMessage({ kind, text, labels = [text], runs }, pen, { isChip = false, isFlat = false } = {}) {
+export function drawMessage(message, pen, { isChip = false, isFlat = false } = {}) {
+  const { kind, text, runs } = message;
   if (isYesOrNo({ kind, text })) return kind === 'no' ? NO : YES;
   if (kind === 'ping') return HEARTBEAT;
+
+  const { labels } = localWords(message, pen);
   if (kind === 'snapshot') return isChip ? blankBox('stone', ENTRY_CORNER) : drawFlyingSnapshot(labels, pen);
   if (kind === 'entry') {
     const withoutEpoch = { text, labels: text ? labels : [textsOf(pen).entry.any], count: 1 };
@@ -88,8 +91,8 @@ export function drawMessage({ kind, text, labels = [text], runs }, pen, { isChip
 
   const style = kind === 'request' || kind === 'answer' ? 'client' : 'ask';
   if (isChip) return blankBox(`${style}-pill`, 2.5);
-  // A value that a client has read comes in quotes, which keep it from being translated. The picture omits them.
-  const texts = labels.map((each) => messageText(each, pen).replaceAll('"', '') || '?');
+  // A value that a client has read comes in quotes, which the picture omits.
+  const texts = labels.map((each) => each.replaceAll('"', '') || '?');
   return drawPill(`${style}-pill`, `${style}-text`, texts, MAX_PILL_WIDTH * smallFontSize(pen), pen);
 }
 
@@ -115,7 +118,8 @@ function drawFlyingSnapshot(labels, pen) {
  * @param {{ isBrief: boolean, hasOneLine: boolean }} options `isBrief` shows only the number of entries, to leave room
  *   for other runs
  */
-function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, hasOneLine }) {
+function measureRun(run, pen, { isBrief, hasOneLine }) {
+  const { epoch, count } = run;
   const small = smallFontSize(pen);
   const shortEpoch = epochTexts(epoch, pen).at(-1) ?? '';
   if (isBrief) {
@@ -123,7 +127,7 @@ function measureRun({ text, labels = [text], epoch, count }, pen, { isBrief, has
     return { text: brief, width: Math.max(textWidth(brief, small), textWidth(shortEpoch, small)) + BLOCK_PADDING };
   }
   const maxWidth = MAX_ENTRY_TEXT_WIDTH * small;
-  const wordings = labels.map((each) => entryText(each, pen));
+  const wordings = localWords(run, pen).labels;
   const found =
     count > 1
       ? fit([textsOf(pen).entry.several({ count })], small, Infinity, pen)

@@ -8,7 +8,7 @@ import { paintPath } from './paint-paths.js';
 import { HALF_PERSON, clientPlace, routeOf } from './routes.js';
 import { drawClient } from './shapes.js';
 import { smallFontSize } from './text.js';
-import { answerText, entryText, messageText, textsOf } from './words.js';
+import { answerText, failureText, requestText, textsOf } from './words.js';
 
 /** @typedef {import('./boxes.js').Box} Box */
 /** @typedef {import('./canvas.js').Canvas} Canvas */
@@ -125,9 +125,10 @@ function paintPerson(canvas, client, { x, y, nameWidth }) {
  * @param {Canvas} canvas
  * @param {FrameClient} client
  */
-function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
+function noteTexts({ pen, nodes }, client) {
+  const { answer, failure, cause, read, value } = client;
   if (answer === undefined) {
-    const command = entryText(`${request}`, pen);
+    const command = requestText(client, pen);
     return [`${command} …`, command, '…'];
   }
   const words = textsOf(pen).client;
@@ -135,10 +136,10 @@ function noteTexts({ pen, nodes }, { request, answer, failure, read, value }) {
     const server = localName(nodes.get(read.node)?.name ?? read.node, pen.tag);
     return [words.readFrom({ pair: answer, server }), words.read({ pair: answer }), `← ${answer}`, `← ${value}`, '←'];
   }
-  const translated = answerText({ answer, failure }, pen);
+  const translated = answerText(client, pen);
   if (!failure) return [`${translated} ✓`, '✓'];
-  const texts = [translated, messageText(failure, pen), '✗'];
-  if (failure === 'refused') texts.unshift(words.keyExists({ answer: translated }));
+  const texts = [translated, failureText(client, pen), '✗'];
+  if (cause?.content?.type === 'key_exists') texts.unshift(words.keyExists({ answer: translated }));
   return texts;
 }
 

@@ -3,8 +3,9 @@
 
 import { epochClass } from '../../core/model/epoch-colors.js';
 import { clamp01, ease, easedProgress, lerp } from './curves.js';
+import { NO_OP } from './frame-words.js';
 import { rowY } from './layout.js';
-import { ENTRY_CORNER, NO_OP, PADDING, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
+import { ENTRY_CORNER, PADDING, drawEntry, drawSnapshot, drawStruckEntry, minEntryWidth } from './log-shapes.js';
 import { pointedIndex } from './pointers.js';
 import { label, round, textWidth } from './text.js';
 import { epochTexts } from './words.js';

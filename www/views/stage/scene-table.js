@@ -17,7 +17,7 @@ import { pairText } from './store-shapes.js';
 import { tableTexts } from './texts/table.js';
 import { shareLeft } from './timers.js';
 import { frameEvidence, hidesVerdicts } from './verdicts.js';
-import { answerText, entryText, epochTexts, textsOf } from './words.js';
+import { answerText, epochTexts, localWords, requestText, textsOf } from './words.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {import('./frame.js').FrameNode} FrameNode */
@@ -118,9 +118,10 @@ class Describer {
    *
    * @param {Entry} entry
    */
-  entryText({ index, text, epoch, isCommitted, isRefused, retry }) {
+  entryText(entry) {
+    const { index, epoch, isCommitted, isRefused, retry } = entry;
     const { words } = this;
-    const parts = [`${index}: ${entryText(text, this.#pen)}`, this.#epochText(epoch)];
+    const parts = [`${index}: ${localWords(entry, this.#pen).text}`, this.#epochText(epoch)];
     if (isCommitted !== undefined) parts.push(this.#commitWord(isCommitted ? 'committed' : 'uncommitted'));
     if (isRefused) parts.push(words.refused);
     if (retry) parts.push(this.#describeRetry(retry));
@@ -312,16 +313,17 @@ class Describer {
   #describeClients(start, end, keptAnswers) {
     const { words } = this;
     const sentences = [];
-    for (const [i, { id, request, wanted, answer, failure, read }] of end.clients.entries()) {
+    for (const [i, state] of end.clients.entries()) {
+      const { id, request, wanted, answer, read } = state;
       const hasOldAnswer = answer !== undefined && answer === start.clients[i]?.answer && !keptAnswers.includes(id);
       if (request === undefined || hasOldAnswer) continue;
       const client = id.slice(1);
       if (wanted !== undefined) {
         sentences.push(words.reads({ client, key: wanted }));
       } else if (answer === undefined) {
-        sentences.push(words.waits({ client, request: entryText(request, this.#pen) }));
+        sentences.push(words.waits({ client, request: requestText(state, this.#pen) }));
       } else {
-        sentences.push(words.answered({ client, answer: answerText({ answer, failure }, this.#pen) }));
+        sentences.push(words.answered({ client, answer: answerText(state, this.#pen) }));
       }
       const source = end.nodes.find((node) => node.id === read?.node);
       if (source?.store) sentences.push(words.readFrom({ name: this.nameOf(source.name) }));
@@ -359,7 +361,7 @@ class Describer {
     if (snapshot && snapshot.text !== before.snapshot?.text) changes.push(words.snapshot({ range: snapshot.text }));
 
     const keyOf = (/** @type {Entry} */ { index, digest }) => `${index} ${digest}`;
-    const valuesOf = (/** @type {Entry} */ { index, text }) => ({ index, text: entryText(text, this.#pen) });
+    const valuesOf = (/** @type {Entry} */ entry) => ({ index: entry.index, text: localWords(entry, this.#pen).text });
     const oldEntries = new Map(before.entries.map((entry) => [keyOf(entry), entry]));
     const newKeys = new Set(after.entries.map(keyOf));
     for (const entry of before.entries) {

@@ -13,7 +13,7 @@ import { joinItems } from '../../core/model/punctuation.js';
 import { roleName } from '../../core/model/protocol-words.js';
 import { isFull } from './counts.js';
 import { ROLE_MARK } from './role-marks.js';
-import { entryText, epochTexts, textsOf } from './words.js';
+import { epochTexts, localWords, textsOf } from './words.js';
 
 /** @typedef {import('./animation.js').Animation} Animation */
 /** @typedef {import('./frame.js').Entry} Entry */
@@ -168,5 +168,5 @@ export function evidenceLabel(thing, { nodes }, pen) {
 
   const entry = node.entries.find(({ index }) => index === thing.index);
   if (!entry) return '';
-  return label(texts.entryOf({ server: node.id, index: entry.index }), entryText(entry.text, pen), entry.epoch);
+  return label(texts.entryOf({ server: node.id, index: entry.index }), localWords(entry, pen).text, entry.epoch);
 }

@@ -1,8 +1,11 @@
 // Puts the picture's words into the reader's language. A frame is the same for all readers, so its words are English.
 
 import { epochName, labelText } from '../../core/model/protocol-words.js';
+import { NO_OP, wordsOf } from './frame-words.js';
 import { pictureTexts } from './texts/picture.js';
 
+/** @import { FrameClient } from './frame.js' */
+/** @import { Meaning } from './frame-words.js' */
 /** @import { Pen } from './text.js' */
 
 /** @param {Pick<Pen, 'tag'>} pen */
@@ -25,53 +28,40 @@ export function epochTexts(epoch, { epochWord, tag = 'en' }) {
 }
 
 /**
- * A text or a label that frame-words.js has made for an entry. Writes and reads have no words.
+ * The wordings of an entry, a message or a request of a frame.
  *
- * @param {string} text
+ * @param {{ text: string, labels?: string[], lines?: string[] } & Meaning} item
  * @param {Pick<Pen, 'tag'>} pen
+ * @returns {{ text: string, labels: string[], lines?: string[] }} `labels` has at least the text
  */
-export function entryText(text, pen) {
-  const { entry, store } = textsOf(pen);
-  switch (text) {
-    case 'no-op':
-      return entry.noOp;
-    case 'joint':
-      return entry.joint;
-    case 'config':
-      return entry.configuration;
-    case 'cfg':
-      return entry.configurationShort;
-    default:
-      return text
-        .replace(/^delete (\S+)$/, (_, key) => entry.delete({ key }))
-        .replace(/^del (\S+)$/, (_, key) => entry.deleteShort({ key }))
-        .replace(/^(\d+) keys$/, (_, count) => store.keys({ count: Number(count) }))
-        .replace(/\blearners? (n\d[n\d ]*)$/, (_, names) => entry.learners({ names, count: names.split(' ').length }))
-        .replace(/^members (n\d.*)/, (_, names) => entry.members({ names }));
-  }
+export function localWords(item, { tag = 'en' }) {
+  const { text, labels, lines } = item.content ? wordsOf(item.text, item.content, tag) : item;
+  const local = text === NO_OP ? pictureTexts(tag).entry.noOp : labelText(text, tag, item.phrase);
+  return { text: local, labels: labels ?? [local], lines };
 }
 
 /**
- * The label of a message, or why a request has failed. The store's answers get their labels from frame-words.js, and
- * all others from the protocol.
- *
- * @param {string} label
+ * @param {Pick<FrameClient, 'request' | 'content'>} client
  * @param {Pick<Pen, 'tag'>} pen
  */
-export function messageText(label, { tag = 'en' }) {
-  if (label === 'refused') return pictureTexts(tag).entry.refused;
-  if (label === 'not found') return pictureTexts(tag).client.notFound;
-  return labelText(entryText(label, { tag }), tag);
-}
+export const requestText = ({ request = '', content }, pen) => localWords({ text: request, content }, pen).text;
+
+/**
+ * @param {Pick<FrameClient, 'failure' | 'cause'>} client
+ * @param {Pick<Pen, 'tag'>} pen
+ */
+export const failureText = ({ failure = '', cause }, pen) => localWords({ text: failure, ...cause }, pen).text;
 
 /**
  * The answer that a client has got: `x=1`, or `x=1 refused`.
  *
- * @param {{ answer: string, failure?: string }} client
+ * @param {FrameClient} client
  * @param {Pick<Pen, 'tag'>} pen
  */
-export function answerText({ answer, failure }, pen) {
-  if (!failure) return entryText(answer, pen);
-  const request = answer.slice(0, -failure.length).trimEnd();
-  return `${entryText(request, pen)} ${messageText(failure, pen)}`;
+export function answerText(client, pen) {
+  const { answer = '', content, failure, cause } = client;
+  if (!failure) return content ? requestText(client, pen) : answer;
+
+  const subject = cause?.content?.type === 'key_not_found' ? cause.content.key : requestText(client, pen);
+  return `${subject} ${failureText(client, pen)}`;
 }

@@ -315,7 +315,7 @@ export class Causes {
     return html`<li>
       ${sentenceTemplate(text)}
       ${link ? this.#momentButton(link.steps, words.event({ steps: link.steps }), text) : nothing}
-      ${citation(section, this.#options.language.tag)} ${hasFuture(claim) ? showMe : nothing}
+      ${citation(section, this.#options.language)} ${hasFuture(claim) ? showMe : nothing}
     </li>`;
   }
 
@@ -342,7 +342,7 @@ export class Causes {
     const item = (/** @type {Cause} */ { link, text, section }, /** @type {number} */ index) =>
       html`<li aria-current=${this.#inquiry.isAt(link.steps) ? 'true' : 'false'}>
         ${this.#momentButton(link.steps, labels[index], text)}
-        <span>${sentenceTemplate(text)} ${citation(section, this.#options.language.tag)}</span>
+        <span>${sentenceTemplate(text)} ${citation(section, this.#options.language)}</span>
       </li>`;
     return html`<h2>${words.events}</h2>
       <ol class="causes">

@@ -202,7 +202,6 @@ pub(crate) struct RequestMessage {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct MessageContent {
-    pub protocol: String,
     pub kind: String,
     pub is_duplicate: bool,
     /// Only for a message from or to a client, which shows this in place of its fields.
@@ -210,4 +209,8 @@ pub(crate) struct MessageContent {
     pub label: Option<String>,
     /// Each with its name and its value.
     pub fields: Vec<(String, String)>,
+    /// What the label says, or else each field, for translations.
+    #[serde(default)]
+    #[cfg_attr(test, ts(as = "Vec<Vec<crate::protocol::view::Phrase>>"))]
+    pub phrases: Vec<serde_json::Value>,
 }

@@ -174,6 +174,10 @@ pub(crate) struct RequestSummary {
     pub duration: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub answer: Option<String>,
+    /// What the answer says, for translations. It is JSON here, because `steer` cannot read a `Phrase` back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(as = "Option<crate::protocol::view::Phrase>"))]
+    pub phrase: Option<serde_json::Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is_ok: Option<bool>,
 }

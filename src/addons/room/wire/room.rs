@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::commands::SavedRun;
 use super::teams::{Round, Team, TeamTally};
 use crate::check::ViolationKind;
+use crate::protocol::view::Phrase;
 use crate::story::lecture::{SlideDiagram, SlideLine};
 
 /// What never changes. It comes once, before the first `Room`.
@@ -231,6 +232,9 @@ pub(crate) struct Write {
     pub client: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub answer: Option<String>,
+    /// What the answer says, for translations.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub phrase: Option<Phrase>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is_ok: Option<bool>,
 }

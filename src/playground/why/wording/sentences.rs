@@ -5,6 +5,7 @@
 
 use super::phrases::{self, absence_name, leader_role, names, role_article, share, times};
 use super::{elections, entries};
+use crate::kv::{error_kind, outcome_text};
 use crate::playground::timeline::EventData;
 use crate::playground::view::ViolationCard;
 use crate::playground::why::Finding::{self, *};
@@ -588,7 +589,15 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             noun
         ),
         AppliedTwice { request: Request { client, seq }, ref command, ref outcome, slot, again } => claim!(
-            "applied-twice"(client, seq, slot, outcome, command, again),
+            "applied-twice"(
+                client,
+                seq,
+                slot,
+                outcome = outcome_text(outcome),
+                command,
+                again,
+                error = error_kind(outcome)
+            ),
             "{client}'s `{command}` ran twice: first as {} {slot}, with the outcome {outcome}, and again as {} \
              {again}.",
             noun,
@@ -605,7 +614,7 @@ pub(super) fn sentence(run: &Run<'_>, finding: &Finding) -> Sentence {
             "This only means that the node stopped waiting, not that the command has no effect."
         ),
         OutcomeForgotten { request: Request { client, seq }, slot, ref outcome } => claim!(
-            "outcome-forgotten"(client, seq, slot, outcome),
+            "outcome-forgotten"(client, seq, slot, outcome = outcome_text(outcome), error = error_kind(outcome)),
             "The request had been applied as {} {slot}, with the outcome {outcome}. That outcome was dropped when the \
              session expired, and the retry was not applied.",
             noun

@@ -5,7 +5,9 @@ use std::hash::Hash;
 
 use crate::kv::{Outcome, Request, error_kind, outcome_text};
 use crate::protocol::view::DescribeMessage;
-use crate::protocol::{CheckResult, Contradiction, Invariant, NodeChange, violation};
+use crate::protocol::{
+    CheckResult, Contradiction, Evidence, Invariant, NodeChange, command_fact, earlier_fact, fact, violation,
+};
 use crate::protocols::multi_paxos::replica::Learned;
 use crate::protocols::multi_paxos::{Ballot, Kind, Message, MultiPaxos, Note, SlotId, Slots};
 use crate::quorum::majority;
@@ -174,7 +176,7 @@ fn one_value_per_slot(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>
     for (slot, digest) in past.new_slots(learned, change.node) {
         if past.chosen.get(slot).is_some_and(|known| *known != digest) {
             let id = change.node;
-            let found = change.contradiction(violation!(
+            let found = Evidence::new(violation!(
                 "learned-differently"(node = id, slot),
                 "{node} and another process learn different commands for slot {slot}"
             ));
@@ -193,30 +195,32 @@ fn chosen_at<'a>(change: &NodeChange<'a, MultiPaxos>, id: NodeId, slot: SlotId) 
 /// Adds the command that the changed process knows for a slot, which has this digest, and all processes that know
 /// another one.
 fn add_different_commands(
-    mut found: Box<Contradiction>,
+    mut found: Box<Evidence>,
     change: &NodeChange<'_, MultiPaxos>,
     slot: SlotId,
     digest: u64,
 ) -> Box<Contradiction> {
-    let add = |found: Box<Contradiction>, id, request: &Request| {
-        let command = &request.command;
-        let origin = request.origin.map_or(String::new(), |(client, seq)| format!(", request {seq} of {client}"));
-        found.has(id, slot.0, format_args!("{command}{origin}"))
+    let request_fact = |Request { command, origin, .. }: &Request| match origin {
+        Some((client, seq)) => fact!("requested"(command, seq, client), "{command}, request {seq} of {client}"),
+        None => command_fact(command),
     };
     if let Some(own) = chosen_at(change, change.node, slot) {
-        found = add(found, change.node, own);
+        found = found.has(change.node, slot.0, request_fact(own));
     }
     let mut has_other = false;
     for id in (1..).map(NodeId).take(change.nodes.len()) {
         if let Some(request) = chosen_at(change, id, slot)
             && request.digest() != digest
         {
-            found = add(found, id, request);
+            found = found.has(id, slot.0, request_fact(request));
             has_other = true;
         }
     }
     // The process that had learned the other command may have lost it since.
-    if has_other { found } else { found.was(slot.0, format_args!("a different command, earlier")) }
+    if !has_other {
+        found = found.was(slot.0, fact!("other-command"(), "a different command, earlier"));
+    }
+    found.report(change)
 }
 
 /// Calls `each` for every slot that the process has applied in this step, with the result.
@@ -236,12 +240,13 @@ fn same_outcomes(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> 
             let id = change.node;
             let error = error_kind(outcome);
             let outcome = outcome_text(outcome);
-            let why = change.contradiction(violation!(
+            let why = Evidence::new(violation!(
                 "results-differ"(node = id, slot, outcome, error),
                 "the result of slot {slot} is `{outcome}` at {node}, but another process has a different result"
             ));
-            let why = why.has(id, slot.0, format_args!("result `{outcome}`"));
-            found = Err(why.was(slot.0, format_args!("a different result at the first process that applied it")));
+            let why = why.has(id, slot.0, fact!("result"(outcome, error), "result `{outcome}`"));
+            let other = fact!("other-result"(), "a different result at the first process that applied it");
+            found = Err(why.was(slot.0, other).report(change));
         }
     });
     found
@@ -255,12 +260,12 @@ fn in_order(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> Check
     let mut found = Ok(());
     for_each_applied(change, &mut |slot, _| {
         if slot != last.next() && found.is_ok() {
-            let why = change.contradiction(violation!(
+            let why = Evidence::new(violation!(
                 "slot-out-of-order"(node = id, slot, last),
                 "{node} applies slot {slot} after slot {last}"
             ));
-            let why = why.has(id, slot.0, format_args!("applied now"));
-            found = Err(why.has(id, last.0, format_args!("applied before")));
+            let why = why.has(id, slot.0, fact!("applied-now"(), "applied now"));
+            found = Err(why.has(id, last.0, fact!("applied-before"(), "applied before")).report(change));
         }
         last = slot;
     });
@@ -273,12 +278,13 @@ fn promises_kept(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) -> 
     let now = acceptor.promised;
     if earlier > now {
         let id = change.node;
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "promise-broken"(node = id, earlier, ballot = now),
             "{node} has promised {earlier}, but its promise is now only {ballot}"
         ));
-        let found = found.has(id, 0, format_args!("has promised {now}"));
-        return Err(found.has(id, 0, format_args!("has promised {earlier}, before")));
+        let promise_fact = |ballot: Ballot| fact!("promised"(ballot), "has promised {ballot}");
+        let found = found.has(id, 0, promise_fact(now));
+        return Err(found.has(id, 0, earlier_fact(promise_fact(earlier))).report(change));
     }
     Ok(())
 }
@@ -300,21 +306,23 @@ fn chosen_on_quorum(past: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
         if holders.len() < majority(u32::from(config.acceptors)) {
             let id = change.node;
             let all = config.acceptors;
-            let found = change.contradiction(violation!(
+            let found = Evidence::new(violation!(
                 "learned-without-majority"(node = id, slot, count = holders.len(), all),
                 "{node} learns a command for slot {slot} that only {count} of {all} acceptors have on disk"
             ));
             let command = chosen_at(change, id, slot).map_or(String::new(), |request| request.command.to_string());
-            let mut found = found.has(id, slot.0, format_args!("learns {command}"));
+            let mut found = found.has(id, slot.0, fact!("learns"(command), "learns {command}"));
             for other in config.all(Kind::Acceptor).filter(|id| !holders.contains(*id)) {
-                found = match change.context.disk(other).accepted.get(slot) {
+                let on_disk = match change.context.disk(other).accepted.get(slot) {
                     Some((ballot, request)) => {
-                        found.has(other, slot.0, format_args!("on disk: {}, accepted in {ballot}", request.command))
+                        let command = &request.command;
+                        fact!("accepted"(command, ballot), "on disk: {command}, accepted in {ballot}")
                     }
-                    None => found.has(other, slot.0, format_args!("nothing on disk")),
+                    None => fact!("nothing-on-disk"(), "nothing on disk"),
                 };
+                found = found.has(other, slot.0, on_disk);
             }
-            return Err(found);
+            return Err(found.report(change));
         }
     }
     Ok(())
@@ -338,12 +346,13 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, MultiPaxos>) 
             // Not every message has a label.
             let told = format!("{} {}", message.kind(), message.view().label);
             let told = told.trim_end();
-            let why = change.contradiction(violation!(
+            let why = Evidence::new(violation!(
                 "sent-before-disk"(node = me, to, message = told.to_string()),
                 "{node} sends {to} a message that does not match its disk: {message}"
             ));
-            let why = why.has(me, slot_of(message), format_args!("on disk: promised {}", disk.promised));
-            found = Err(why.has(to, 0, format_args!("is sent {told}")));
+            let on_disk = fact!("promise-on-disk"(ballot = disk.promised), "on disk: promised {ballot}");
+            let sent = fact!("is-sent"(message = told.to_string()), "is sent {message}");
+            found = Err(why.has(me, slot_of(message), on_disk).has(to, 0, sent).report(change));
         }
     });
     found

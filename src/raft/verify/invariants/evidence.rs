@@ -2,17 +2,26 @@
 //! runs only after a check has failed, so it need not be fast.
 
 use super::{UNKNOWN_DIGEST, has_prefix};
-use crate::protocol::{Contradiction, NodeChange};
+use crate::protocol::{Contradiction, Evidence, NodeChange, Sentence, fact};
 use crate::raft::{Log, Raft};
-use crate::types::{LogIndex, NodeId};
+use crate::types::{LogIndex, NodeId, Term};
 
 /// The entry at an index in a few words: `put a 1, term 2`.
-pub(super) fn entry_text(log: &Log, index: LogIndex) -> String {
+pub(super) fn entry_fact(log: &Log, index: LogIndex) -> Sentence {
     match log.get(index) {
-        Some(entry) => format!("{}, term {}", entry.text(), entry.term),
-        None if index <= log.base().index => "in a snapshot".to_string(),
-        None => "nothing".to_string(),
+        Some(entry) => fact!("entry"(command = entry.text(), term = entry.term), "{command}, term {term}"),
+        None if index <= log.base().index => fact!("in-snapshot"(), "in a snapshot"),
+        None => fact!("no-entry"(), "nothing"),
     }
+}
+
+/// Like [`entry_fact`], for the log on a disk.
+pub(super) fn disk_fact(log: &Log, index: LogIndex) -> Sentence {
+    fact!("entry-on-disk"(), "on disk: {why}").because(entry_fact(log, index))
+}
+
+pub(super) fn leader_fact(term: Term) -> Sentence {
+    fact!("leads"(term), "leads term {term}")
 }
 
 /// The log of a node, or the log on its disk if the node is down.
@@ -25,7 +34,7 @@ fn log_of<'a>(change: &NodeChange<'a, Raft>, id: NodeId) -> &'a Log {
 /// The earlier log is given by its digests up to `last`. Only the digest at `last` has to be known, the others may be
 /// [`UNKNOWN_DIGEST`].
 pub(super) fn add_first_difference(
-    found: Box<Contradiction>,
+    found: Box<Evidence>,
     change: &NodeChange<'_, Raft>,
     id: NodeId,
     last: LogIndex,
@@ -42,20 +51,20 @@ pub(super) fn add_first_difference(
     let mut other_logs = other_nodes().map(|other| log_of(change, other));
     let Some(earlier_log) = other_logs.find(|log| log.digest_at(at) == Some(earlier_digest(at))) else {
         // No node has the earlier entry any longer, so it cannot be shown.
-        let found = found.has(id, at.0, format_args!("{}", entry_text(own_log, at)));
-        return found.was(at.0, format_args!("a different entry, earlier"));
+        let found = found.has(id, at.0, entry_fact(own_log, at));
+        return found.was(at.0, fact!("other-entry"(), "a different entry, earlier")).report(change);
     };
 
     // Another node still has the earlier log. It has all digests, so the logs may turn out to differ even before `at`.
     let at = first_difference_from(&|index| earlier_log.digest_at(index).unwrap_or(UNKNOWN_DIGEST));
-    let mut found = found.has(id, at.0, format_args!("{}", entry_text(own_log, at)));
+    let mut found = found.has(id, at.0, entry_fact(own_log, at));
     for other in other_nodes() {
         let log = log_of(change, other);
         if log.digest_at(at) == earlier_log.digest_at(at) {
-            found = found.has(other, at.0, format_args!("{}", entry_text(log, at)));
+            found = found.has(other, at.0, entry_fact(log, at));
         }
     }
-    found
+    found.report(change)
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
 //! The five guarantees in Figure 3 of the Raft paper.
 
-use super::evidence::add_first_difference;
+use super::evidence::{add_first_difference, leader_fact};
 use super::parts::{APPLIED, COMMIT, LEADERSHIP, LOG, NEW_ENTRIES};
 use super::{InvariantState, LogEnd, NO_SLOT, UNKNOWN_DIGEST, has_prefix, new_entries};
-use crate::protocol::{CheckResult, Invariant, NodeChange, violation};
+use crate::protocol::{CheckResult, Evidence, Invariant, NodeChange, fact, violation};
 use crate::raft::Raft;
 use crate::types::LogIndex;
 
@@ -55,19 +55,14 @@ fn election_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
 
     let other_still_leads =
         change.nodes.iter().flatten().any(|peer| peer.id == other && peer.term == term && peer.is_leader());
-    let (sentence, other_leads) = if other_still_leads {
-        (violation!("two-leaders"(node = id, other, term), "{other} and {node} both lead term {term}"), "leads")
+    let sentence = if other_still_leads {
+        violation!("two-leaders"(node = id, other, term), "{other} and {node} both lead term {term}")
     } else {
-        (
-            violation!(
-                "term-led-before"(node = id, other, term),
-                "{node} leads term {term}, but {other} led it before"
-            ),
-            "led",
-        )
+        violation!("term-led-before"(node = id, other, term), "{node} leads term {term}, but {other} led it before")
     };
-    let contradiction = change.contradiction(sentence).has(id, NO_SLOT, format_args!("leads term {term}"));
-    Err(contradiction.has(other, NO_SLOT, format_args!("{other_leads} term {term}")))
+    let other_fact = if other_still_leads { leader_fact(term) } else { fact!("led"(term), "led term {term}") };
+    let found = Evidence::new(sentence).has(id, NO_SLOT, leader_fact(term));
+    Err(found.has(other, NO_SLOT, other_fact).report(change))
 }
 
 /// A node that led this term before the step still has the whole log that it had then.
@@ -83,7 +78,7 @@ fn leader_append_only(past: &InvariantState, change: &NodeChange<'_, Raft>) -> C
     if has_prefix(&node.log, last, digest) {
         return Ok(());
     }
-    let found = change.contradiction(violation!(
+    let found = Evidence::new(violation!(
         "leader-changed-log"(node = node.id, term = node.term, last),
         "{node} leads term {term}, but has changed or deleted some of its first {last} entries"
     ));
@@ -106,7 +101,7 @@ fn log_matching(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckRe
         // The entry is new, so a digest that is known for its index and term must be a different one.
         if let Some(other_digest) = past.prefix(index, term) {
             let id = node.id;
-            let found = change.contradiction(violation!(
+            let found = Evidence::new(violation!(
                 "logs-differ"(node = id, index, term),
                 "{node} and another node both have entry {index} of term {term}, but different entries before it"
             ));
@@ -126,7 +121,7 @@ fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
     // Entries that were committed in earlier terms must be in this leader's log.
     let last = LogIndex(past.committed_before(term));
     if !has_prefix(&node.log, last, past.committed_digest(last)) {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "leader-lacks-entries"(node = id, term, last),
             "{node} leads term {term} without the committed entries up to {last}"
         ));
@@ -141,7 +136,7 @@ fn leader_completeness(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
     let later_leaders = change.nodes.iter().flatten().filter(|other| other.is_leader() && other.term > term);
     for later in later_leaders {
         if !has_prefix(&later.log, index, digest) {
-            let found = change.contradiction(violation!(
+            let found = Evidence::new(violation!(
                 "later-leader-lacks-entry"(node = id, index, term, other = later.id, later_term = later.term),
                 "{node} commits entry {index} in term {term}, but {other}, the leader of term {later_term}, does not \
                  have it"
@@ -159,7 +154,7 @@ fn state_machine_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) ->
     // It is enough to compare the last entry that both sides have, because its digest covers all earlier ones.
     let applied = node.applied.min(LogIndex(past.applied.len() as u64));
     if !has_prefix(&node.log, applied, past.applied_digest(applied)) {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "applied-differently"(node = node.id, index = applied),
             "{node} and another node have applied different entries up to {index}"
         ));
@@ -169,7 +164,7 @@ fn state_machine_safety(past: &InvariantState, change: &NodeChange<'_, Raft>) ->
     let committed = node.commit.min(past.last_committed());
     // If all committed entries are applied, they were just compared.
     if committed != applied && !has_prefix(&node.log, committed, past.committed_digest(committed)) {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "committed-differently"(node = node.id, index = committed),
             "{node} and another node have committed different entries up to {index}"
         ));

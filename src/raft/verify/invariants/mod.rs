@@ -17,6 +17,7 @@ mod terms;
 #[cfg(test)]
 mod tests;
 
+use crate::protocol::view::phrase;
 use crate::protocol::{Invariant, NodeChange, StepContext};
 use crate::raft::state::Role;
 use crate::raft::{Disk, Log, Raft};
@@ -197,7 +198,7 @@ fn log_end(node: &Raft) -> LogEnd {
 impl InvariantState {
     /// See [`crate::protocol::Protocol::skipped_invariant`].
     pub(in crate::raft) fn skipped_invariant(&self) -> Option<(&'static str, &'static str)> {
-        let text = "Without sessions, exactly-once is not checked: a request may be applied twice.";
+        let text = phrase::EXACTLY_ONCE_UNCHECKED.text;
         self.has_request_without_session.then_some((sessions::EXACTLY_ONCE.name, text))
     }
 

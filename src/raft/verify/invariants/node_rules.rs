@@ -1,11 +1,11 @@
 //! What each node must do so that the guarantees of Figure 3 hold. A mistake shows here before it does any harm.
 
-use super::evidence::entry_text;
+use super::evidence::{disk_fact, entry_fact, leader_fact};
 use super::parts::{APPLIED, COMMIT, LEADERSHIP, LOG, NEW_ENTRIES, NOTED, PROGRESS, SENT, SNAPSHOT, TERM_OR_VOTE};
 use super::{InvariantState, LogEnd, NO_SLOT, SentRequest, UNKNOWN_DIGEST, has_prefix, new_entries};
 use crate::kv::Read;
 use crate::protocol::view::DescribeMessage;
-use crate::protocol::{CheckResult, Invariant, NodeChange, violation};
+use crate::protocol::{CheckResult, Evidence, Invariant, NodeChange, earlier_fact, fact, violation};
 use crate::raft::membership::MembersSince;
 use crate::raft::progress::{Progress, ProgressState};
 use crate::raft::state::Role;
@@ -88,14 +88,16 @@ fn vote_once(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResul
     if term != seen.disk_term || before == now {
         return Ok(());
     }
-    let found = change.contradiction(violation!(
+    let found = Evidence::new(violation!(
         "second-vote"(node = id, candidate = now, other = before, term),
         "{node} votes for {candidate} in term {term}, but has already voted for {other}"
     ));
+    let has_vote = || fact!("has-vote"(voter = id, term), "has {voter}'s vote in term {term}");
     Err(found
-        .has(id, NO_SLOT, format_args!("votes for {now} in term {term}"))
-        .has(before, NO_SLOT, format_args!("has {id}'s vote in term {term}"))
-        .has(now, NO_SLOT, format_args!("has {id}'s vote in term {term}")))
+        .has(id, NO_SLOT, fact!("votes-for"(candidate = now, term), "votes for {candidate} in term {term}"))
+        .has(before, NO_SLOT, has_vote())
+        .has(now, NO_SLOT, has_vote())
+        .report(change))
 }
 
 /// Terms only rise: on disk over time, from the disk to memory, and along the log up to the node's own term.
@@ -106,12 +108,13 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
     let disk_term = change.context.disk(change.node).term;
     let old_disk_term = past.nodes[change.node.index()].disk_term;
     if disk_term < old_disk_term {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "disk-term-falls"(node = id, old_term = old_disk_term, term = disk_term),
             "the term on {node}'s disk falls from {old_term} to {term}"
         ));
-        let found = found.has(id, NO_SLOT, format_args!("term {disk_term}"));
-        return Err(found.has(id, NO_SLOT, format_args!("term {old_disk_term}, before")));
+        let term_fact = |term: Term| fact!("term"(term), "term {term}");
+        let found = found.has(id, NO_SLOT, term_fact(disk_term));
+        return Err(found.has(id, NO_SLOT, earlier_fact(term_fact(old_disk_term))).report(change));
     }
 
     // A node enters a term in memory before it writes that term or stores an entry of it.
@@ -119,12 +122,12 @@ fn term_monotone(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckR
     let last_term = node.log.last_term();
     if disk_term > term || last_term > term {
         let last = node.log.last_index();
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "term-behind"(node = id, term, disk_term, last_term),
             "{node} is in term {term}, but its disk is in term {disk_term} and its last entry is of term {last_term}"
         ));
-        let found = found.has(id, NO_SLOT, format_args!("in term {term}, on disk {disk_term}"));
-        return Err(found.has(id, last.0, format_args!("{}", entry_text(&node.log, last))));
+        let found = found.has(id, NO_SLOT, fact!("terms"(term, disk_term), "in term {term}, on disk {disk_term}"));
+        return Err(found.has(id, last.0, entry_fact(&node.log, last)).report(change));
     }
 
     // Older entries were checked when they were new.
@@ -140,12 +143,12 @@ fn new_entries_in_term_order(past: &InvariantState, change: &NodeChange<'_, Raft
         if let Some(previous_term) = node.log.term_at(previous)
             && previous_term > term
         {
-            let found = change.contradiction(violation!(
+            let found = Evidence::new(violation!(
                 "entry-term-falls"(node = id, index, term, previous_term),
                 "{node}'s entry {index} is of term {term}, but the entry before it is of term {previous_term}"
             ));
-            let found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
-            return Err(found.has(id, previous.0, format_args!("{}", entry_text(&node.log, previous))));
+            let found = found.has(id, index.0, entry_fact(&node.log, index));
+            return Err(found.has(id, previous.0, entry_fact(&node.log, previous)).report(change));
         }
     }
     Ok(())
@@ -159,16 +162,15 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     // A crash resets what was last seen, so a restart may lower both indexes.
     let before = past.last_seen(node);
     if commit < before.commit || applied < before.applied {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "indexes-fall"(node = id, commit, applied),
             "{node} has commitIndex {commit} and lastApplied {applied}: less than before"
         ));
-        let found = found.has(id, NO_SLOT, format_args!("commit {commit}, applied {applied}"));
-        return Err(found.has(
-            id,
-            NO_SLOT,
-            format_args!("commit {}, applied {}, before", before.commit, before.applied),
-        ));
+        let indexes_fact = |commit: LogIndex, applied: LogIndex| {
+            fact!("indexes"(commit, applied), "commit {commit}, applied {applied}")
+        };
+        let found = found.has(id, NO_SLOT, indexes_fact(commit, applied));
+        return Err(found.has(id, NO_SLOT, earlier_fact(indexes_fact(before.commit, before.applied))).report(change));
     }
     if applied != before.applied {
         applied_in_order(past, change, node)?;
@@ -180,16 +182,16 @@ fn order(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
     if compacted <= snapshot && snapshot <= applied && applied <= commit && commit <= last {
         return Ok(());
     }
-    let found = change.contradiction(violation!(
+    let found = Evidence::new(violation!(
         "indexes-out-of-order"(node = id, compacted, snapshot, applied, commit, last),
         "{node}'s indexes are out of order: compacted {compacted}, snapshot {snapshot}, applied {applied}, \
          commitIndex {commit}, last {last}"
     ));
-    Err(found.has(id, applied.0, format_args!("applied")).has(id, commit.0, format_args!("commitIndex")).has(
-        id,
-        last.0,
-        format_args!("last"),
-    ))
+    Err(found
+        .has(id, applied.0, fact!("applied-index"(), "applied"))
+        .has(id, commit.0, fact!("commit-index"(), "commitIndex"))
+        .has(id, last.0, fact!("last-index"(), "last"))
+        .report(change))
 }
 
 /// Whether the node has applied one entry after another in this step, starting after the last one. A snapshot may have
@@ -203,12 +205,13 @@ fn applied_in_order(past: &InvariantState, change: &NodeChange<'_, Raft>, node: 
         // Only the first violation is reported.
         if !is_next && !skips_only_snapshot && found.is_ok() {
             let id = node.id;
-            let why = change.contradiction(violation!(
+            let why = Evidence::new(violation!(
                 "entry-out-of-order"(node = id, index, last),
                 "{node} applies entry {index} after entry {last}"
             ));
-            let why = why.has(id, index.0, format_args!("applied: {}", entry_text(&node.log, index)));
-            found = Err(why.has(id, last.0, format_args!("applied before: {}", entry_text(&node.log, last))));
+            let now = fact!("entry-applied"(), "applied: {why}").because(entry_fact(&node.log, index));
+            let before = fact!("entry-applied-before"(), "applied before: {why}").because(entry_fact(&node.log, last));
+            found = Err(why.has(id, index.0, now).has(id, last.0, before).report(change));
         }
         last = index;
     };
@@ -234,12 +237,12 @@ fn own_term_commit(past: &InvariantState, change: &NodeChange<'_, Raft>) -> Chec
             let id = node.id;
             let leads = node.term;
             let index = node.commit;
-            let found = change.contradiction(violation!(
+            let found = Evidence::new(violation!(
                 "old-entry-committed"(node = id, term = leads, index, old_term = term),
                 "{node} leads term {term}, but commits entry {index} of term {old_term}"
             ));
-            let found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
-            Err(found.has(id, NO_SLOT, format_args!("leads term {leads}")))
+            let found = found.has(id, index.0, entry_fact(&node.log, index));
+            Err(found.has(id, NO_SLOT, leader_fact(leads)).report(change))
         }
         _ => Ok(()),
     }
@@ -274,15 +277,16 @@ fn committed_on_quorum(past: &InvariantState, change: &NodeChange<'_, Raft>) -> 
     }
 
     let holders = holders_among(members);
-    let found = change.contradiction(violation!(
+    let found = Evidence::new(violation!(
         "committed-without-majority"(node = node.id, index, members, holders = holders.to_string()),
         "{node} commits entry {index} without a majority of `{members}` (on disk at: {holders})"
     ));
-    let mut found = found.has(node.id, index.0, format_args!("commits {}", entry_text(&node.log, index)));
+    let commits = fact!("commits"(), "commits {why}").because(entry_fact(&node.log, index));
+    let mut found = found.has(node.id, index.0, commits);
     for id in members.electorate().minus(holders).iter().filter(|id| exists(*id)) {
-        found = found.has(id, index.0, format_args!("on disk: {}", entry_text(&change.context.disk(id).log, index)));
+        found = found.has(id, index.0, disk_fact(&change.context.disk(id).log, index));
     }
-    Err(found)
+    Err(found.report(change))
 }
 
 /// Each message that has left the node in this step promises only what is on the node's disk.
@@ -295,15 +299,19 @@ fn durable_before_send(_: &InvariantState, change: &NodeChange<'_, Raft>) -> Che
             // Not every message has a label.
             let told = format!("{} {}", message.kind(), message.view().label);
             let told = told.trim_end();
-            let why = change.contradiction(violation!(
+            let why = Evidence::new(violation!(
                 "sent-before-disk"(node = me, to, message = told.to_string()),
                 "{node} sends {to} a message that does not match its disk: {message}"
             ));
             let term = disk.term;
             let last = disk.log.last_index();
-            let vote = disk.vote.map_or("no vote".to_string(), |id| format!("voted for {id}"));
-            let why = why.has(me, NO_SLOT, format_args!("on disk: term {term}, {vote}, last entry {last}"));
-            found = Err(why.has(to, NO_SLOT, format_args!("is sent {told}")));
+            let on_disk = fact!("disk-state"(term, last), "on disk: term {term}, {why}, last entry {last}");
+            let vote = match disk.vote {
+                Some(candidate) => fact!("voted-for"(candidate), "voted for {candidate}"),
+                None => fact!("no-vote"(), "no vote"),
+            };
+            let sent = fact!("is-sent"(message = told.to_string()), "is sent {message}");
+            found = Err(why.has(me, NO_SLOT, on_disk.because(vote)).has(to, NO_SLOT, sent).report(change));
         }
     });
     found
@@ -363,13 +371,15 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, position: usize, peer
     // `nextIndex` is not used while a snapshot is being sent.
     let is_next_valid = next > matched || matches!(peer.state, ProgressState::Snapshot { .. });
     if !is_next_valid || matched > last {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "impossible-match"(node = me, other = id, matched, next, last),
             "{node} has an impossible matchIndex {matched} for {other}: nextIndex is {next}, and the last entry is \
              {last}"
         ));
-        let found = found.has(me, last.0, format_args!("last entry"));
-        return Err(found.has(id, NO_SLOT, format_args!("matchIndex {matched}, nextIndex {next} at {me}")));
+        let found = found.has(me, last.0, fact!("last-entry"(), "last entry"));
+        let progress =
+            fact!("progress"(matched, next, leader = me), "matchIndex {matched}, nextIndex {next} at {leader}");
+        return Err(found.has(id, NO_SLOT, progress).report(change));
     }
     // A leader may have outdated progress of nodes that are no longer members.
     if id == me || !node.members().all().contains(id) {
@@ -380,12 +390,12 @@ fn progress_of(change: &NodeChange<'_, Raft>, node: &Raft, position: usize, peer
     // A leader of a later term may rightly have replaced the entries.
     let is_in_later_term = disk.term > node.term;
     if !is_in_later_term && !has_on_disk(disk, matched, digest) {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "wrong-match"(node = me, other = id, matched),
             "{node} believes that {other} has its entries up to {matched}, but {other} does not have them on disk"
         ));
-        let found = found.has(me, matched.0, format_args!("{}", entry_text(&node.log, matched)));
-        return Err(found.has(id, matched.0, format_args!("on disk: {}", entry_text(&disk.log, matched))));
+        let found = found.has(me, matched.0, entry_fact(&node.log, matched));
+        return Err(found.has(id, matched.0, disk_fact(&disk.log, matched)).report(change));
     }
     Ok(())
 }
@@ -400,12 +410,12 @@ fn one_change(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResu
         && let Some(entry) = node.log.get(defined_at)
         && entry.members() != Some(&members)
     {
-        let found = change.contradiction(violation!(
+        let found = Evidence::new(violation!(
             "wrong-members"(node = id, members, index = defined_at),
             "{node} uses the members `{members}` of entry {index}, but this entry has other members"
         ));
-        let found = found.has(id, NO_SLOT, format_args!("uses {members}"));
-        return Err(found.has(id, defined_at.0, format_args!("{}", entry_text(&node.log, defined_at))));
+        let found = found.has(id, NO_SLOT, fact!("uses"(members), "uses {members}"));
+        return Err(found.has(id, defined_at.0, entry_fact(&node.log, defined_at)).report(change));
     }
 
     // A new leader may not know yet how much is committed, so this goes by what any node has known.
@@ -422,16 +432,16 @@ fn one_change(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResu
         return Ok(());
     }
 
-    let mut found = change.contradiction(violation!(
+    let mut found = Evidence::new(violation!(
         "overlapping-changes"(node = id, committed),
         "{node} is leader with more than one membership change after the last committed entry {committed}"
     ));
     for index in (committed.0 + 1..=defined_at.0).map(LogIndex) {
         if node.log.get(index).is_some_and(|entry| entry.members().is_some()) {
-            found = found.has(id, index.0, format_args!("{}", entry_text(&node.log, index)));
+            found = found.has(id, index.0, entry_fact(&node.log, index));
         }
     }
-    Err(found)
+    Err(found.report(change))
 }
 
 /// Each read that the node has answered in this step reflects all entries that were committed when the client sent it.
@@ -449,13 +459,14 @@ fn fresh_reads(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckRes
         }
         let me = change.node;
         let command = &request.command;
-        let why = change.contradiction(violation!(
+        let why = Evidence::new(violation!(
             "stale-read"(node = me, command, client, index, committed),
             "{node} answers `{command}` of {client} as of entry {index}, but entry {committed} was committed before \
              {client} asked"
         ));
-        let why = why.has(me, index.0, format_args!("`{command}` is answered here"));
-        found = Err(why.was(committed, format_args!("was committed when {client} asked")));
+        let answered = fact!("answered-here"(command), "`{command}` is answered here");
+        let missed = fact!("committed-by-then"(client), "was committed when {client} asked");
+        found = Err(why.has(me, index.0, answered).was(committed, missed).report(change));
     });
     found
 }

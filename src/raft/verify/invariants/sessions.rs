@@ -3,7 +3,7 @@
 
 use super::parts::APPLIED;
 use super::{ExecutedRequest, InvariantState};
-use crate::protocol::{CheckResult, Invariant, NodeChange, violation};
+use crate::protocol::{CheckResult, Evidence, Invariant, NodeChange, fact, violation};
 use crate::raft::{Applied, Content, Note, Raft};
 use crate::types::{ClientId, LogIndex};
 
@@ -52,13 +52,14 @@ fn check(past: &InvariantState, change: &NodeChange<'_, Raft>) -> CheckResult {
         }
         if seq <= last_seq && found.is_ok() {
             let id = node.id;
-            let why = change.contradiction(violation!(
+            let why = Evidence::new(violation!(
                 "applied-twice"(node = id, client, request = seq, index, last_request = last_seq, last_index),
                 "{node} applies request {request} of {client} at entry {index}, but request {last_request} was applied \
                  at entry {last_index}"
             ));
-            let why = why.has(id, index.0, format_args!("request {seq} of {client}"));
-            found = Err(why.has(id, last_index.0, format_args!("request {last_seq} of {client}")));
+            let request_fact = |seq: u64| fact!("request"(seq, client), "request {seq} of {client}");
+            let why = why.has(id, index.0, request_fact(seq));
+            found = Err(why.has(id, last_index.0, request_fact(last_seq)).report(change));
         }
         latest[client.index()] = ExecutedRequest { index, seq };
     });

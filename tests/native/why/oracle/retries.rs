@@ -81,8 +81,19 @@ impl Judge<'_> {
             }
         };
         slot < again
+            && self.error_fits_outcome()
             && self.own_command() == Some(command.clone())
             && applications.iter().any(|it| it.slot == again && it.runs(&command) && repeats_first_run(it))
+    }
+
+    /// Whether the value `error` names the error in the text of the outcome.
+    pub(super) fn error_fits_outcome(&self) -> bool {
+        let error = match self.text("outcome").split_once(": ") {
+            Some(("key already exists", _)) => "exists",
+            Some(("key not found", _)) => "missing",
+            _ => "none",
+        };
+        self.text("error") == error
     }
 
     /// "The request" is that of the first sentence.

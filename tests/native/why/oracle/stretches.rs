@@ -156,6 +156,7 @@ impl Judge<'_> {
                 let outcome = self.text("outcome");
                 let is_success = outcome == "OK" || outcome.starts_with('"');
                 self.own_answer()?.kind == "request-expired"
+                    && self.error_fits_outcome()
                     && application.runs(&self.own_command()?)
                     && if application.verb == "get" {
                         is_success || outcome.starts_with("key ")

@@ -6,8 +6,6 @@ export const branchTexts = defineMessages('branches', {
   title: 'Branches of this run',
   introduction: 'A change in the past starts a new branch. The original run is kept.',
   shown: 'shown',
-  /** The name of a branch until the user renames it. `step` is in the syntax of scripts. */
-  defaultName: { first: 'first run', step: '{step} at {time}', empty: 'from {time}' },
   facts: {
     fromStart: 'from the start',
     starts: 'starts at {time}',

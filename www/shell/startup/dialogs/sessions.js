@@ -1,7 +1,6 @@
 // The dialog "Saved runs": what the browser has kept of the runs that the user changed.
 
 import { html, nothing, render } from 'lit-html';
-import { localBranchName } from '../../../core/dialogs/branch-tree.js';
 import { joinItems } from '../../../core/model/punctuation.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 import { shareTexts } from './texts/share.js';
@@ -34,7 +33,7 @@ function describeSession({ branches, current }, app) {
   const { title, lastStep } = describeRun(branches[current].text, app);
   const { tag, translate } = app.language;
   const names = joinItems(
-    branches.map(({ name }) => localBranchName(name, tag)),
+    branches.map(({ name }) => translate(name, 'branch')),
     tag,
   );
   const versions = shareTexts(tag).sessions.branches({ count: branches.length, names });

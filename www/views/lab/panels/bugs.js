@@ -25,7 +25,7 @@ export class BugsPanel {
     this.#host = host;
     this.#app = app;
     this.#rules = listRules(app.session.wasm);
-    this.#list = new RuleList(() => this.render(), app.language.tag);
+    this.#list = new RuleList(() => this.render(), app.language);
     loadBreakStyles();
   }
 

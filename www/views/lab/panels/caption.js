@@ -130,10 +130,10 @@ export class CaptionPanel {
     const recoverButton = html`<button type="button" @click=${() => this.#app.run('recover-all')}>
       ${view.nodes.length === 1 ? texts.restartOne : texts.restartAll}
     </button>`;
-    return html`${violation ? violationTemplate(violation, this.#violation, tag) : nothing}
+    return html`${violation ? violationTemplate(violation, this.#violation, language) : nothing}
       <p class="caption ${event?.weight ?? ''}" ?hidden=${violation !== undefined}>
         <span>${event ? wordEvent(session, event, language) : vocabularyOf(this.#app).sentence}</span>
-        ${citation(event?.section ?? '', tag)} ${isStuck ? recoverButton : nothing}
+        ${citation(event?.section ?? '', language)} ${isStuck ? recoverButton : nothing}
       </p>
       <p class="feedback" role="status">${withCode(error)}</p>
       <p class="visually-hidden" aria-live="polite">${joinSentences(announced, tag)}</p>`;
@@ -145,13 +145,14 @@ export class CaptionPanel {
  *
  * @param {import('../../../core/model/types.js').ViolationCard} violation
  * @param {string | undefined} told the sentence of the stage
- * @param {string} tag
+ * @param {import('../../../core/texts/languages.js').Language} language
  */
-function violationTemplate({ invariant, sentence, section }, told, tag) {
+function violationTemplate({ invariant, sentence, section }, told, language) {
+  const { tag } = language;
   const name = capitalize(guaranteeName(invariant, tag));
   const statement = withCode(guaranteeStatement(invariant, tag) ?? reword(sentence));
   return html`<p class="caption violation" role="alert">
     <span><strong>${told}</strong> ${withMarkup(labTexts(tag).caption.guarantee, { statement }, { name })}</span>
-    ${citation(section, tag)}
+    ${citation(section, language)}
   </p>`;
 }

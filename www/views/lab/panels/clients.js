@@ -151,7 +151,7 @@ export class ClientsPanel {
     return html`<tr>
       <th scope="row">${localName(id, tag)}</th>
       <td>${running && contentText(running)} <span class="muted">${state}</span></td>
-      <td>${last ? html`${contentText(last)} → <b>${labelText(last.answer, tag, last.outcome)}</b>` : nothing}</td>
+      <td>${last ? html`${contentText(last)} → <b>${labelText(last.answer, tag, last.phrase)}</b>` : nothing}</td>
     </tr>`;
   }
 

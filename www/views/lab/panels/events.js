@@ -8,7 +8,6 @@ import { wordEvent } from '../../diagram/event-words.js';
 import { filterEvents } from '../../../core/model/event-list.js';
 import { formatMoment } from '../../../core/model/format.js';
 import { watchSize } from '../../../core/widgets/resize.js';
-import { sectionLabel } from '../../why/citation.js';
 import { travelAndShow } from '../model/hand-over.js';
 import { stepOfEvent } from '../model/event-step.js';
 import { panelTexts } from '../texts/panels.js';
@@ -126,7 +125,7 @@ export class EventsPanel {
     const { number, at, section, weight } = event;
     const isCause = this.#app.causes?.numbers.has(number);
     const sentence = wordEvent(this.#app.session, event, this.#app.language);
-    const source = sectionLabel(section, this.#app.language.tag);
+    const source = this.#app.language.translate(section, 'citation');
     const handleClick = (/** @type {MouseEvent} */ { detail }) => {
       // Selecting a sentence to copy it ends with a click, too. A key counts no clicks.
       const isSelecting = detail > 0 && getSelection()?.type === 'Range';

@@ -4,12 +4,12 @@
 import { html, nothing, render } from 'lit-html';
 import { capitalize, formatMoment } from '../../../core/model/format.js';
 import { guaranteeRows, guaranteeSummary } from '../model/guarantees.js';
-import { reword, rewordValue } from '../../../core/model/names.js';
+import { reword } from '../../../core/model/names.js';
 import { displayName } from '../../../core/model/selectors.js';
 import { guaranteeName, guaranteeStatement, violationValues, wordViolation } from '../../../core/texts/violations.js';
 import { citation } from '../../why/citation.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { checkNote } from '../model/local-facts.js';
+import { claimText, gapNote } from '../model/local-facts.js';
 import { vocabularyOf } from '../model/local-words.js';
 import { stateTexts } from '../texts/state.js';
 
@@ -73,8 +73,8 @@ export class GuaranteesPanel {
             : nothing
         }
       </p>
-      ${check ? html`<p class="note">${withCode(statement ?? '')} ${citation(check.section, this.#tag)}</p>` : nothing}
-      ${gaps.map(({ text }) => html`<p>${withCode(reword(checkNote(text, this.#tag)))}</p>`)}
+      ${check ? html`<p class="note">${withCode(statement ?? '')} ${citation(check.section, this.#app.language)}</p>` : nothing}
+      ${gaps.map((gap) => html`<p>${withCode(gapNote(gap, this.#tag))}</p>`)}
       ${check?.violation ? this.#violation(check.violation) : nothing}
     </li>`;
   }
@@ -109,11 +109,11 @@ export class GuaranteesPanel {
         </thead>
         <tbody>
           ${claims.map(
-            ({ node, slot, value }) =>
+            (claim) =>
               html`<tr>
-                <th scope="row">${node ? displayName(view, node, this.#tag) : '–'}</th>
-                <td>${slot ?? '–'}</td>
-                <td>${withCode(rewordValue(value))}</td>
+                <th scope="row">${claim.node ? displayName(view, claim.node, this.#tag) : '–'}</th>
+                <td>${claim.slot ?? '–'}</td>
+                <td>${withCode(claimText(claim, this.#tag))}</td>
               </tr>`,
           )}
         </tbody>

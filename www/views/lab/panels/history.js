@@ -15,9 +15,8 @@ import {
   layoutRequests,
   nowPosition,
 } from '../../../core/model/request-chart.js';
-import { withMarkup } from '../../../core/texts/with-markup.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { checkNote } from '../model/local-facts.js';
+import { conflictText, excuseText } from '../model/local-facts.js';
 import { panelTexts } from '../texts/panels.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -176,7 +175,7 @@ export class HistoryPanel {
     const shown = this.#shownKey(report);
     if (!shown) return html`<p class="muted">${this.#texts.none}</p>`;
     const reason = shown.verdict === 'not_linearizable' && report.not_guaranteed_because;
-    const excuse = reason && this.#texts.allowed({ reason: checkNote(reason, this.#tag) });
+    const excuse = reason && this.#texts.allowed({ reason: excuseText(reason, report.phrase, this.#tag) });
     return html`<div class="row key-buttons" role="group" aria-label=${this.#texts.keys}>
         <span class="muted">${this.#texts.key}</span>
         ${report.keys.map((keyReport) => this.#keyButton(keyReport, keyReport === shown))}
@@ -188,11 +187,10 @@ export class HistoryPanel {
       ${this.#chartTemplate(report, shown)} ${this.#requestTemplate(report, shown)}`;
   }
 
-  /** @param {KeyReport} report its reason comes from the history checker, which has no translations */
+  /** @param {KeyReport} report */
   #verdictTemplate(report) {
-    if (report.verdict !== 'not_linearizable') return withCode(describeVerdict(report, this.#tag));
-    const why = html`<span lang="en">${withCode(report.why ?? '')}</span>`;
-    return withMarkup((values) => describeVerdict({ ...report, ...values }, this.#tag), { why });
+    const why = conflictText(report.phrases, this.#tag) ?? report.why;
+    return withCode(describeVerdict({ ...report, why }, this.#tag));
   }
 
   /**

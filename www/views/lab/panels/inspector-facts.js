@@ -44,8 +44,8 @@ const factList = (rows) =>
  * @param {App} app
  * @returns {[string, string][]}
  */
-const factRows = (facts, { session, language: { tag } }) =>
-  facts.map((fact) => [factName(fact.name, tag), fieldValue(fact, session.vocabulary.protocol, tag)]);
+const factRows = (facts, { language: { tag } }) =>
+  facts.map((fact) => [factName(fact.name, tag), fieldValue(fact, tag)]);
 
 /** @param {import('../../../core/model/types.js').Epoch | undefined} epoch */
 export const epochBadge = (epoch) =>
@@ -67,7 +67,7 @@ export function describeClient({ id, running, last, leader, queued, answered }, 
       [texts.sentTo, running && (running.to ? displayName(view, running.to, tag) : texts.notSent)],
       [texts.attempts, running?.attempts],
       [texts.retry, running && formatMoment(running.retry)],
-      [texts.lastAnswer, last && `${contentText(last)} → ${labelText(last.answer, tag, last.outcome)}`],
+      [texts.lastAnswer, last && `${contentText(last)} → ${labelText(last.answer, tag, last.phrase)}`],
       [texts.leader, leader && displayName(view, leader, tag)],
       [texts.queue, queued],
       [texts.answered, answered],

@@ -8,10 +8,9 @@ import { localName, rewordValue } from '../../../core/model/names.js';
 import { roleName } from '../../../core/model/protocol-words.js';
 import { joinItems } from '../../../core/model/punctuation.js';
 import { contradictionOf, findLeader, findLogDifferences, firstVisibleSlot } from '../../../core/model/selectors.js';
-import { wordsOf } from '../../stage/frame-words.js';
 import { frameEntry } from '../../stage/frame.js';
 import { icon } from '../../../core/widgets/icons.js';
-import { entryText } from '../../stage/words.js';
+import { localWords } from '../../stage/words.js';
 import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
 import { lengthOf } from '../../../core/model/text-length.js';
 import { stateTexts } from '../texts/state.js';
@@ -234,7 +233,7 @@ export class LogPanel {
   #slotTitle(name, node, { index, text, content, epoch, committed }, differs, contradiction) {
     const vocabulary = vocabularyOf(this.#app);
     const texts = this.#texts;
-    const command = entryText(wordsOf(text, content).text, { tag: this.#tag });
+    const command = localWords({ text, content }, { tag: this.#tag }).text;
     const facts = [
       texts.entry({ name, slot: vocabulary.slot, index, command }),
       `${vocabulary.epoch} ${epoch.text}`,
@@ -382,10 +381,8 @@ const MAX_LINE_LETTERS = 8;
  * @param {string} tag
  */
 function slotLines(slot, tag) {
-  const { text, lines, labels = [] } = frameEntry(slot);
-  const local = (/** @type {string} */ words) => entryText(words, { tag });
-  if (!lines) return [local(text)];
-  const localLines = lines.map(local);
+  const { text, lines, labels } = localWords(frameEntry(slot), { tag });
+  if (!lines) return [text];
   const [, word] = labels;
-  return localLines.every((line) => lengthOf(line) <= MAX_LINE_LETTERS) ? localLines : [word && local(word)];
+  return lines.every((line) => lengthOf(line) <= MAX_LINE_LETTERS) ? lines : [word];
 }

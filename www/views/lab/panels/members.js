@@ -12,7 +12,6 @@ import {
 import { startNodeAction } from '../../../core/model/operator-actions.js';
 import { findLeader } from '../../../core/model/selectors.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { sectionLabel } from '../../why/citation.js';
 import { roleOrProblem, vocabularyOf } from '../model/local-words.js';
 import { panelTexts } from '../texts/panels.js';
 import { stateTexts } from '../texts/state.js';
@@ -187,7 +186,8 @@ export class MembersPanel {
       return texts.steps({ steps: sequence });
     }
     const command = this.#commandForAll();
-    return html`${command?.sentence ?? ''} <cite>${sectionLabel(command?.section ?? '', this.#tag)}</cite>`;
+    return html`${command?.sentence ?? ''}
+      <cite>${this.#app.language.translate(command?.section ?? '', 'citation')}</cite>`;
   }
 
   /**
@@ -211,7 +211,7 @@ export class MembersPanel {
         >
           ${command?.label ?? texts.end}
         </button>
-        <cite>${sectionLabel(command?.section ?? '', this.#tag)}</cite>
+        <cite>${this.#app.language.translate(command?.section ?? '', 'citation')}</cite>
       </div>`;
   }
 

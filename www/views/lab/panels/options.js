@@ -9,7 +9,6 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { overwrites } from '../../../core/model/selectors.js';
 import { choiceName, localOption, optionGroupName } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { sectionLabel } from '../../why/citation.js';
 import { PRESETS, isDefault, readableValue } from '../model/summaries.js';
 import { panelTexts } from '../texts/panels.js';
 import { switchStore } from './store.js';
@@ -197,7 +196,8 @@ export class OptionsPanel {
     return html`<div class="option ${isDefault(option) ? '' : 'changed'}">
       ${this.#control(option, descriptionId)}
       <p class="note" id=${descriptionId}>
-        ${sentence} <cite>${sectionLabel(section, this.#tag)}</cite> ${value === defaultValue ? nothing : reset}
+        ${sentence}
+        <cite>${this.#app.language.translate(section, 'citation')}</cite> ${value === defaultValue ? nothing : reset}
         ${exceptions ? html`<strong>${exceptions}</strong>` : nothing}
       </p>
       <p class="error" role="alert">${withCode(error)}</p>

@@ -7,7 +7,7 @@ import { drawEntry } from '../../stage/log-shapes.js';
 import { drawMessage as drawStageMessage } from '../../stage/message-shapes.js';
 import { drawClient as drawPerson, drawCount, drawHead, drawTimer } from '../../stage/shapes.js';
 import { fit, textWidth as stageTextWidth } from '../../stage/text.js';
-import { entryText, textsOf } from '../../stage/words.js';
+import { localWords, textsOf } from '../../stage/words.js';
 import { cutToLength, lengthOf } from '../../../core/model/text-length.js';
 import { ringTexts } from '../texts/ring.js';
 import { RIM_WIDTH, round } from './geometry.js';
@@ -267,7 +267,7 @@ function drawTallies(tallies, y, width, r, tag) {
   return parts;
 }
 
-/** @typedef {Pick<import('../../stage/frame.js').FrameMessage, 'kind' | 'text' | 'labels' | 'isLost'>} MessageFace */
+/** @typedef {Omit<import('../../stage/frame.js').FrameMessage, 'id' | 'from' | 'to' | 'isHeld'>} MessageFace */
 
 /**
  * A message as on the stage, and half of its width and height.
@@ -282,7 +282,7 @@ export function messageMark(message, size, tag) {
   let shapes = drawStageMessage(message, { ...PEN, tag }, { isChip: !hasWords });
   if (hasWords && message.kind === 'entry') {
     // One line is enough, since the color tells the epoch.
-    const labels = (message.labels ?? [message.text]).map((label) => entryText(label, { tag }));
+    const { labels } = localWords(message, { tag });
     const { text } = fit(message.text ? labels : [textsOf({ tag }).entry.any], PEN.minFontSize, 28, PEN);
     const entry = drawEntry({ text }, stageTextWidth(text, PEN.minFontSize) + 3, 7.6, PEN);
     shapes = entry.map(([element, at, ...rest]) => [element, { ...at, y: round(Number(at.y) - 3.8) }, ...rest]);

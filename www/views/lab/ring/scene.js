@@ -421,7 +421,7 @@ function answerText({ running, last, queued }, tag) {
     return queued > 0 ? joinItems([state, `+${queued}`], tag) : state;
   }
   if (!last) return '';
-  const answer = labelText(last.answer, tag, last.outcome);
+  const answer = labelText(last.answer, tag, last.phrase);
   // The line above already shows the key of an answer such as `key not found: a`.
   return last.ok ? `✓ ${answer}` : `✗ ${answer.split(/[:：]/)[0]}`;
 }
@@ -435,7 +435,7 @@ function answerText({ running, last, queued }, tag) {
 function messageFigure(message, mark, { view, vocabulary, selected, tag }) {
   const thing = /** @type {Thing} */ ({ kind: 'message', id: message.id });
   const isLost = message.lost !== undefined;
-  const text = () => commandLabel(message.content) ?? rewordValue(labelText(message.label, tag, message.content));
+  const text = () => commandLabel(message.content) ?? rewordValue(labelText(message.label, tag, message.phrase));
   // An entry keeps the color that it has in the logs. A batch has only one box here, which stands for its last entry.
   const lastRun = view.carried_slots?.find((carried) => carried.message === message.id)?.runs.at(-1);
   const classes = [

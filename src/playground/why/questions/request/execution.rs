@@ -39,7 +39,7 @@ pub(super) fn note_forgotten_outcome(run: &Run<'_>, facts: &mut Facts, request: 
     let Some(first) = run.record.first_execution(Some(request.origin())) else {
         return cite::note_unrecorded(run, facts);
     };
-    let Some(outcome) = first.applied.outcome.as_ref().map(outcome_text) else { return };
+    let Some(outcome) = first.applied.outcome.clone() else { return };
     facts.add(Finding::OutcomeForgotten { request, slot: first.applied.slot, outcome });
     note_lost_answer(run, facts, request, first.step);
 }
@@ -119,7 +119,7 @@ fn note_other_executions(
         faults::note_broken_assumptions(run, facts);
         return Some(());
     };
-    let outcome = outcome_text(first.applied.outcome.as_ref()?);
+    let outcome = first.applied.outcome.clone()?;
     let command = first.applied.request.command.clone();
     facts.add(Finding::AppliedTwice { request, command, outcome, slot: first.applied.slot, again });
     note_lost_answer(run, facts, request, first.step);

@@ -1,14 +1,10 @@
 // Translates what users can have stored or written: stories, lectures and polls. These hold plain English, so it matches
 // whole sentences. What it doesn't recognize is the user's own, and stays as it is.
 
-import { archives } from '../../pkg/archives.js';
-import { joinSentences } from '../model/punctuation.js';
-import { openMessages } from './compiled-messages.js';
-import { generatedTexts } from './generated.js';
-import { storyTexts } from './stories.js';
+import { joinSentences } from '../../model/punctuation.js';
 
-/** @import { Table } from './compiled-messages.js' */
-/** @import { Values } from './messages.js' */
+/** @import { Table } from '../compiled-messages.js' */
+/** @import { Values } from '../messages.js' */
 
 /** Nodes, numbers or ballots: one, a list or a log. */
 const ITEM = String.raw`[nc]?\d+(?:\.\d+)?`;
@@ -67,19 +63,16 @@ function matcherOf(messages) {
 }
 
 /**
- * The catalogs must have loaded.
- *
  * @param {string} tag of a translation
- * @param {Awaited<ReturnType<typeof loadArchive>>} archive
+ * @param {(sentence: string) => string | undefined} lookUp the translation of a story's sentence
+ * @param {Table} templates the translations of the sentences that the playground generates
  * @returns {(text: string) => string}
  */
-export function storedEnglishTranslator(tag, archive) {
-  const stories = /** @type {Record<string, string | undefined>} */ (storyTexts(tag));
-  const formerTemplates = archive && openMessages(archive.templates, tag);
-  const match = matcherOf(/** @type {Table} */ ({ ...formerTemplates, ...generatedTexts(tag) }));
+export function sentenceTranslator(tag, lookUp, templates) {
+  const match = matcherOf(templates);
 
   return (text) => {
-    const whole = stories[text] ?? archive?.formerSentences.get(text) ?? match(text);
+    const whole = lookUp(text) ?? match(text);
     if (whole !== undefined) return whole;
 
     const sentences = text.replace(/([.?!]) /g, '$1\0').split('\0');
@@ -91,10 +84,3 @@ export function storedEnglishTranslator(tag, archive) {
     return joinSentences(parts, isComplete ? tag : 'en');
   };
 }
-
-/**
- * What recognizes the wording of earlier releases.
- *
- * @param {string} tag of a translation
- */
-export const loadArchive = async (tag) => archives[tag]?.();
