@@ -9,11 +9,12 @@ import { localRunTitle, scenarioOf, seekVerdict, verdictFinder } from '../views/
 import { listRules, wordedRules } from '../views/break-it/rules.js';
 import { smallCluster } from '../views/break-it/search.js';
 import { asSentence, brokenTitle } from '../views/break-it/words.js';
+import { whereSeen } from '../core/texts/bugs.js';
 import { violationValues, wordViolation } from '../core/texts/violations.js';
 import * as fast from '../pkg/fast/fast.js';
 import { Scenes } from '../views/story/scenes.js';
 import { openText, wasm } from './packages.js';
-import { isTranslated } from './translated.js';
+import { isTranslated, needs } from './translated.js';
 
 fast.initSync({ module: readFileSync(new URL('../pkg/fast/fast_bg.wasm', import.meta.url)) });
 
@@ -107,6 +108,12 @@ test('a violation is translated by its kind, and one without a kind keeps its te
   const translated = wordViolation(violationValues({ text: 'English', kind: 'stale-read', values }), 'de');
   if (isTranslated('de', 'violations', 'names')) assert.match(translated, /^n1 beantwortet c1=\? von Client 2 /);
   assert.equal(wordViolation(violationValues({ text: 'n1 counts to 4' }), 'de'), 'n1 counts to 4');
+});
+
+test('where a bug was seen is translated, unless it only names products', needs('zh-Hans', 'bugs'), () => {
+  assert.equal(whereSeen(ruleOf('commit_old_term'), 'zh-Hans'), '论文的图 8');
+  const inEtcd = rules.find((rule) => rule.seen_in === 'etcd');
+  assert.equal(whereSeen(inEtcd, 'zh-Hans'), 'etcd');
 });
 
 test('a run is stored in English, and its title and verdict are translated for display', async () => {

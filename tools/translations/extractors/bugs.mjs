@@ -1,4 +1,4 @@
-// What each bug that can be injected does, and the limits of an exploration, from the simulation.
+// What each bug that can be injected does and where it was seen, and the limits of an exploration, from the simulation.
 
 /** @import { Wasm } from '../../../www/core/session/wasm.js' */
 /** @import { Message } from '../po-files.mjs' */
@@ -16,6 +16,20 @@ const bugs = (wasm) =>
       note: `What goes wrong with this bug in ${title}. Write "server" for "node".`,
     })),
   );
+
+/** A place without such a word is just a list of products, as in "Scylla, Copycat". */
+const PLAIN_WORD = /[ (][a-z]/;
+
+/**
+ * @param {Wasm} wasm
+ * @returns {Message[]}
+ */
+function places(wasm) {
+  const all = wasm.protocols().flatMap(({ protocol }) => wasm.bugs(protocol));
+  return all
+    .filter((bug) => PLAIN_WORD.test(bug.seen_in))
+    .map((bug) => ({ key: `${bug.name}.seen_in`, english: bug.seen_in, values: [], note: 'It follows "seen in".' }));
+}
 
 /**
  * @param {Wasm} wasm
@@ -37,4 +51,4 @@ function limits(wasm) {
 }
 
 /** @param {Wasm} wasm */
-export const extract = (wasm) => [...bugs(wasm), ...limits(wasm)];
+export const extract = (wasm) => [...bugs(wasm), ...places(wasm), ...limits(wasm)];

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { repeat } from 'lit-html/directives/repeat.js';
-import { bugSentence } from '../../core/texts/bugs.js';
+import { bugSentence, whereSeen } from '../../core/texts/bugs.js';
 import { guaranteeName } from '../../core/texts/violations.js';
 import { citation } from '../why/citation.js';
 import { factList } from './facts.js';
@@ -165,7 +165,8 @@ export class RuleList {
  * @param {Rule} rule
  * @param {string} tag
  */
-function codeOf({ right, wrong, breaks, needs, with: settings, seen_in: seenIn }, tag) {
+function codeOf(rule, tag) {
+  const { right, wrong, breaks, needs, with: settings } = rule;
   const { facts, needs: needTexts, needsNothing, needsBoth } = breakTexts(tag).list;
   const needed = needs.map((need) => needTexts[need] ?? need);
   return factList([
@@ -174,6 +175,6 @@ function codeOf({ right, wrong, breaks, needs, with: settings, seen_in: seenIn }
     [facts.breaks, guaranteeName(breaks, tag)],
     [facts.needs, needed.length > 0 ? needed.reduce((first, second) => needsBoth({ first, second })) : needsNothing],
     [facts.options, settings.map(([name, value]) => `${name} = ${value}`).join(', ')],
-    [facts.seenIn, seenIn],
+    [facts.seenIn, whereSeen(rule, tag)],
   ]);
 }
