@@ -2,6 +2,8 @@
 
 import { html, nothing, render } from 'lit-html';
 import { keyLabel } from '../../../core/widgets/keys.js';
+import { localRunTitle } from '../../break-it/counterexample.js';
+import { listRules, rulesOffIn } from '../../break-it/rules.js';
 import { isInPast } from '../model/seen-end.js';
 import { panelTexts } from '../texts/panels.js';
 
@@ -16,6 +18,7 @@ const NEAR_LINES = 100;
 export class ScriptPanel {
   #host;
   #app;
+  #rules;
   /** The line that was scrolled into view last. */
   #shownLine = -1;
 
@@ -26,6 +29,7 @@ export class ScriptPanel {
   constructor(host, app) {
     this.#host = host;
     this.#app = app;
+    this.#rules = listRules(app.session.wasm);
   }
 
   get #tag() {
@@ -57,14 +61,21 @@ export class ScriptPanel {
     return html`<p class="muted">${this.#texts.none}</p>`;
   }
 
+  #title() {
+    const { session, language } = this.#app;
+    const { title } = session.scenario;
+    if (!title) return this.#texts.untitled;
+    return localRunTitle(session, rulesOffIn(this.#rules, session), language.tag) ?? language.translate(title.trim());
+  }
+
   /** @param {Story} scenario */
-  #template({ title, story, lines }) {
+  #template({ story, lines }) {
     const { scriptPosition, view } = this.#app.session;
     const { by_hand: waitsForUser, due, failed } = scriptPosition;
     const { translate } = this.#app.language;
     const isLineDue = due !== undefined && due <= view.now;
     const canPlay = waitsForUser || isLineDue;
-    return html`<h3>${title ? translate(title.trim()) : this.#texts.untitled}</h3>
+    return html`<h3>${this.#title()}</h3>
       ${story === '' ? nothing : html`<p class="story">${translate(story.trim())}</p>`}
       <div class="row">
         <button type="button" ?disabled=${!canPlay} @click=${() => this.#app.run('next-event')}>
