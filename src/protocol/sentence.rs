@@ -105,7 +105,7 @@ impl Values {
         self.extend(&Values(vec![(name, part.value())]));
     }
 
-    #[cfg(feature = "cli")]
+    #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
     pub(crate) fn remove(&mut self, name: &str) {
         self.0.retain(|(known, _)| *known != name);
     }
