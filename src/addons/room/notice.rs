@@ -5,8 +5,10 @@
 
 use std::fmt;
 
-use super::wire::TextKind;
-use crate::protocol::{Refusal, Sentence, Value, impl_part, node_id};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use crate::protocol::{Refusal, Sentence, Value, Values, impl_part, node_id};
 use crate::sim::Refused;
 
 /// Makes a [`Notice`], with the syntax of `sentence!`. Start the kind with `presenter.` if no participant can get it,
@@ -19,6 +21,24 @@ macro_rules! notice {
 pub(super) use notice;
 
 impl_part!(usize => |number| Value::Number(*number as u64));
+
+/// What an English text beside it says, as data for translations. Kinds and values can change with any release, and
+/// earlier releases send none, so a page falls back to the English.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct TextKind {
+    /// Selects the sentence: `room.poll-closed`, or the kind of a step's refusal.
+    pub kind: String,
+    /// What the sentence names.
+    #[cfg_attr(test, ts(type = "Record<string, string | number | boolean>"))]
+    pub values: serde_json::Value,
+}
+
+impl TextKind {
+    pub(crate) fn new(kind: &str, values: &Values) -> TextKind {
+        TextKind { kind: kind.to_string(), values: json!(values) }
+    }
+}
 
 /// A text in English, and the same as data.
 #[derive(Clone, PartialEq, Debug)]

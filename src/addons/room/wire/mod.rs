@@ -30,7 +30,7 @@ mod teams;
 mod typescript_tests;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 pub(crate) use commands::*;
 pub(crate) use overview::*;
@@ -39,7 +39,7 @@ pub(crate) use scene::*;
 pub(crate) use teams::*;
 
 use super::notice::Notice;
-use crate::protocol::Values;
+pub(crate) use super::notice::TextKind;
 
 /// The version of these messages. `www/addons/room/connection.js` offers the same. A new version disconnects every
 /// phone that is open during an upgrade, so don't raise it for a field that an older page can ignore.
@@ -96,24 +96,6 @@ pub(crate) enum Role {
     Participant,
     Screen,
     Presenter,
-}
-
-/// What an English text beside it says, as data for translations. Kinds and values can change with any release, and
-/// earlier releases send none, so a page falls back to the English.
-#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub(crate) struct TextKind {
-    /// Selects the sentence: `room.poll-closed`, or the kind of a step's refusal.
-    pub kind: String,
-    /// What the sentence names.
-    #[cfg_attr(test, ts(type = "Record<string, string | number | boolean>"))]
-    pub values: Value,
-}
-
-impl TextKind {
-    pub(crate) fn new(kind: &str, values: &Values) -> TextKind {
-        TextKind { kind: kind.to_string(), values: json!(values) }
-    }
 }
 
 /// The answer to a `Request`. It comes after the effect is on disk, and after the states that show it.
