@@ -77,9 +77,9 @@ const DEFINITION_INPUT: input::Kind = input::Kind {
 
 const EXAMPLES: &str = "\
 Examples:
-  raft-playground server ten_minutes --listen        present a built-in lecture to phones
-  raft-playground server story.toml lecture.toml     apply both, and open a room for the last
-  raft-playground server --url https://example.org/  run behind a reverse proxy";
+  raft-playground master ten_minutes --listen        present a built-in lecture to phones
+  raft-playground master story.toml lecture.toml     apply both, and open a room for the last
+  raft-playground master --url https://example.org/  run behind a reverse proxy";
 
 // The arguments of the command `master`. No doc comment, because the help text is in src/cli/mod.rs.
 #[derive(Args)]
