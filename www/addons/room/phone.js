@@ -25,18 +25,13 @@ import { onSubmit } from './on-submit.js';
 import { loadPhoneLanguage } from './phone-language.js';
 import { PhonePoll } from './phone-poll.js';
 import { PhoneWrite } from './phone-write.js';
+import { codeIn } from './room-code.js';
 import { RoomStage } from './room-stage.js';
 import { takeHome } from './take-home.js';
 
 /** @import { Room } from './protocol.js' */
 
 const parameters = new URLSearchParams(location.search);
-/** @param {unknown} text */
-const codeIn = (text) =>
-  `${text ?? ''}`
-    .replace(/[^\p{L}\p{N}]/gu, '')
-    .toUpperCase()
-    .slice(0, 16);
 const code = codeIn(parameters.get('code'));
 const page = /** @type {HTMLElement} */ (document.querySelector('.phone'));
 /** Lit never renders into it, so the picture goes on moving. */

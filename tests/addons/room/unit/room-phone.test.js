@@ -5,6 +5,7 @@ import { Session } from '../../../../www/core/session/session.js';
 import { loadPhoneLanguage } from '../../../../www/addons/room/phone-language.js';
 import { PhonePoll } from '../../../../www/addons/room/phone-poll.js';
 import { PhoneWrite } from '../../../../www/addons/room/phone-write.js';
+import { codeIn } from '../../../../www/addons/room/room-code.js';
 import { fileName } from '../../../../www/addons/room/take-home.js';
 import { tellScene } from '../../../../www/addons/room/tell-scene.js';
 import { problemOf } from '../../../../www/core/model/key-value-rules.js';
@@ -111,6 +112,11 @@ test('the verdict is about the answer that the room server has', (t) => {
   page.socket.push({ type: 'you', answer: ['n1'] });
   poll.choose('n3');
   assert.equal(status(), 'Right.');
+});
+
+test('a code can be typed in lowercase, with spaces or in full width', () => {
+  for (const text of ['RKMD', ' rk-md ', 'ＲＫＭＤ', 'ｒｋ　ｍｄ']) assert.equal(codeIn(text), 'RKMD', text);
+  assert.equal(codeIn(null), '');
 });
 
 test('a word is checked by the rules of the room server', () => {
