@@ -6,6 +6,7 @@ import { parseOptions } from '../core/session/url-options.js';
 import { commandText } from '../core/model/commands.js';
 import { formatDuration, formatMoment } from '../core/model/format.js';
 import { parsePlainMoment, readMoment } from '../core/model/moment.js';
+import { withAsciiSigns } from '../views/lab/model/typed-request.js';
 import { wasm } from './packages.js';
 
 test('a request is read as it is written', () => {
@@ -20,6 +21,31 @@ test('a request is read as it is written', () => {
   assert.deepEqual(partsOf('put c1 5'), ['put', 'c1', '5']);
   assert.deepEqual(partsOf('put c2 x=1 to n3'), ['put', 'x', '1', 'c2', 'n3']);
   for (const text of ['', 'x', 'x=', '=5', 'delete']) assert.equal(wasm.read_request(text), undefined, text);
+});
+
+test('a request can have full-width signs, which stay in keys and values', () => {
+  const changed = {
+    'a=？': 'a=?',
+    'a＝3': 'a=3',
+    '键 ＝ ？ by lease': '键 = ? by lease',
+    'a＝b＝c': 'a=b＝c',
+    'a＝好吗？': 'a=好吗？',
+    'put c2 x＝１': 'put c2 x=１',
+  };
+  for (const [text, ascii] of Object.entries(changed)) assert.equal(withAsciiSigns(text, wasm), ascii);
+  for (const text of [
+    'a＝b=c',
+    'a=？？',
+    'a=b=？',
+    'put a ？',
+    'put x a＝b',
+    'put x a=？',
+    'get a＝b',
+    '＝',
+    'crash n1',
+  ]) {
+    assert.equal(withAsciiSigns(text, wasm), text);
+  }
 });
 
 test('a typed request or step that looks like a mistake gets a warning', () => {

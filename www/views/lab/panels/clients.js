@@ -9,6 +9,7 @@ import { joinItems } from '../../../core/model/punctuation.js';
 import { displayName, findLastKey, suggestWrite } from '../../../core/model/selectors.js';
 import { choiceName } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
+import { withAsciiSigns } from '../model/typed-request.js';
 import { panelTexts } from '../texts/panels.js';
 import { describeStore } from './store.js';
 
@@ -100,7 +101,7 @@ export class ClientsPanel {
     const { view, vocabulary, wasm } = this.#app.session;
     const texts = this.#texts;
     const tag = this.#tag;
-    const isRead = wasm.read_request(this.#field?.value ?? '')?.operation === 'get';
+    const isRead = wasm.read_request(withAsciiSigns(this.#field?.value ?? '', wasm))?.operation === 'get';
     const toggleTraffic = () => this.#app.apply('clients', `traffic ${view.traffic ? 'off' : 'on'}`);
     const targets = view.nodes.filter((node) => node.accepts_clients);
     return html`<form class="request" novalidate @submit=${this.#submit}>
@@ -159,7 +160,9 @@ export class ClientsPanel {
     event.preventDefault();
     const data = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     const text = (/** @type {string} */ name) => String(data.get(name) ?? '').trim();
-    const request = this.#app.session.wasm.read_request(text('request'));
+    const { wasm } = this.#app.session;
+    const typed = withAsciiSigns(text('request'), wasm);
+    const request = wasm.read_request(typed);
     if (!request) return this.#app.setFeedback('clients', this.#texts.invalid({ text: text('request') }));
     // What is typed wins over what is chosen in the lists.
     const client = request.client ?? (text('client') || findFreeClient(this.#app.session.view));
@@ -171,7 +174,7 @@ export class ClientsPanel {
     if (!this.#app.submit({ ...parts, client, to, by })) return;
     // Other warnings depend on the run. Only a text with a verb means the same in a script, where `t=2s` is suspect.
     const { session } = this.#app;
-    const keyWarning = /^(put|get|delete) /i.test(text('request')) ? session.stepWarning(text('request')) : undefined;
+    const keyWarning = /^(put|get|delete) /i.test(typed) ? session.stepWarning(typed) : undefined;
     const readStep = `get ${client} ${request.key}${by ? ` by ${by}` : ''}`;
     const readWarning = request.operation === 'get' ? session.stepWarning(readStep) : undefined;
     this.#app.setFeedback('clients', warning ?? keyWarning ?? readWarning);
