@@ -28,6 +28,11 @@ test('a poll keeps its translation although the simulation no longer writes its 
   assert.equal(german('The log of n2 is 1 1 2.'), 'Die Einträge im Log von n2 haben die Amtszeiten 1 1 2.');
 });
 
+test('a Chinese command stays apart from the sentence', () => {
+  assert.equal(tidySpaces('领导者 得知 键=值 已存储。', 'zh-Hans'), '领导者得知 键=值 已存储。');
+  assert.equal(tidySpaces('发送 键=?，由 领导者 响应。', 'zh-Hans'), '发送 键=?，由领导者响应。');
+});
+
 test('a Chinese key stays apart from its value, and other languages keep all spaces', () => {
   assert.equal(
     tidySpaces('客户端 1 向 领导者 发送 `put 名字 张三`。', 'zh-Hans'),

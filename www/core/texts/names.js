@@ -4,8 +4,12 @@ import { localName, reword } from '../model/names.js';
 import { joinSentences } from '../model/punctuation.js';
 import { plainText } from './plain-text.js';
 
-/** Between Chinese characters, between one and a quotation, and next to full-width punctuation. */
-const NEEDLESS_SPACE = /([\p{sc=Han}”]) (?=\p{sc=Han})|(\p{sc=Han}) (?=“)|([，。：；、（）]) | (?=[，。：；、（）])/gu;
+/**
+ * Between Chinese characters, between one and a quotation, and next to full-width punctuation. A command such as `键=值`
+ * keeps the spaces that set it apart from the sentence.
+ */
+const NEEDLESS_SPACE =
+  /(?<!=\p{L}*)([\p{sc=Han}”]) (?=\p{sc=Han})(?!\p{L}*=)|(\p{sc=Han}) (?=“)|([，。：；、（）]) | (?=[，。：；、（）])/gu;
 
 /**
  * A Chinese message has spaces around a placeholder, for an ID such as `n1`. This removes them where the value has
