@@ -64,4 +64,5 @@ test(
 test('a citation keeps the names of papers', needs('de', 'stored'), () => {
   assert.equal(german('Raft §5.4.2, Figure 8', 'citation'), 'Raft §5.4.2, Abbildung 8');
   assert.equal(german('Paxos Made Simple §3', 'citation'), 'Paxos Made Simple §3');
+  assert.equal(german('unsafe', 'citation'), 'unsicher');
 });

@@ -31,5 +31,6 @@ export function translateCitation(section, tag) {
     .replace('Herlihy and Wing 1990', texts.herlihyAndWing)
     .replace('any protocol', texts.anyProtocol)
     .replace('state machine safety', texts.stateMachineSafety)
-    .replace('election safety', texts.electionSafety);
+    .replace('election safety', texts.electionSafety)
+    .replace(/^unsafe$/, texts.unsafe);
 }

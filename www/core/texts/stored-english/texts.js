@@ -15,5 +15,7 @@ export const storedTexts = defineMessages('stored', {
     anyProtocol: 'any protocol',
     stateMachineSafety: 'state machine safety',
     electionSafety: 'election safety',
+    /** In place of a reference, after a step that no paper allows. */
+    unsafe: 'unsafe',
   },
 });
