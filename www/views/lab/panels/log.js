@@ -204,7 +204,9 @@ export class LogPanel {
     }
     const differs = outliers?.has(slot.digest) ?? false;
     const isRefused = slot.committed && view.refused?.includes(index);
-    const epoch = `${vocabularyOf(this.#app).epoch} ${slot.epoch.text}`;
+    const isBallot = this.#app.session.vocabulary.epoch === 'ballot';
+    const number = slot.epoch.text;
+    const epoch = isBallot ? texts.ballot({ number }) : `${vocabularyOf(this.#app).epoch} ${number}`;
     const [line1, line2 = isRefused ? texts.refused : epoch] = slotLines(slot, this.#tag);
     const explain = () => {
       this.#app.select({ kind: 'node', id });

@@ -125,6 +125,8 @@ export const stateTexts = defineMessages('lab-state', {
     differs: 'differs from other servers',
     contradiction: 'contradiction: {fact}',
     refused: 'refused',
+    /** In a cell, which has room for about ten Latin letters. */
+    ballot: 'ballot {number}',
     endsAt: '{name} ends at {slot} {index}',
     isEmpty: 'The {log} of {name} is empty',
     empty: 'empty',
