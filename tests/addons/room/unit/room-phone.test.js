@@ -138,7 +138,8 @@ test('a write tells its place, its client and its answer, and marks the client u
   assert.match(show(2, done, true)[0], /wait for the answer/);
   assert.deepEqual(show(2, done), ['✓ The cluster has answered x=1 with OK.', true]);
   assert.equal(show(3, done)[1], false);
-  assert.match(show(3, { client: 'c4', answer: 'no answer', isOk: false })[0], /may or may not be committed/);
+  const noAnswer = { client: 'c4', answer: 'no answer', phrase: { kind: 'no-answer', values: {} }, isOk: false };
+  assert.match(show(3, noAnswer)[0], /may or may not be committed/);
 });
 
 test('a write whose reply was lost is followed once the room server tells of it', async (t) => {
