@@ -9,7 +9,7 @@ import { plainText } from './plain-text.js';
  * keeps the spaces that set it apart from the sentence.
  */
 const NEEDLESS_SPACE =
-  /(?<!=\p{L}*)([\p{sc=Han}”]) (?=\p{sc=Han})(?!\p{L}*=)|(\p{sc=Han}) (?=“)|([，。：；、（）]) | (?=[，。：；、（）])/gu;
+  /([\p{sc=Han}”]) (?<!=\p{L}+ )(?=\p{sc=Han})(?!\p{L}*=)|(\p{sc=Han}) (?=“)|([，。：；、（）]) | (?=[，。：；、（）])/gu;
 
 /**
  * A Chinese message has spaces around a placeholder, for an ID such as `n1`. This removes them where the value has
