@@ -4,12 +4,17 @@ import { localName, reword } from '../model/names.js';
 import { joinSentences } from '../model/punctuation.js';
 import { plainText } from './plain-text.js';
 
-/**
- * Between Chinese characters, between one and a quotation, and next to full-width punctuation. A command such as `键=值`
- * keeps the spaces that set it apart from the sentence.
- */
-const NEEDLESS_SPACE =
-  /([\p{sc=Han}”]) (?<!=\p{L}+ )(?=\p{sc=Han})(?!\p{L}*=)|(\p{sc=Han}) (?=“)|([，。：；、（）]) | (?=[，。：；、（）])/gu;
+/** Where Chinese has no space. Each pattern captures the text to keep, because Safari 16 has no lookbehind. */
+const SPACE_PATTERNS = [
+  // Between characters, but a command such as `键=值` keeps the spaces that set it apart from the sentence.
+  /(=\p{L}+ )(?=\p{sc=Han})/u,
+  /([\p{sc=Han}”]) (?=\p{sc=Han})(?!\p{L}*=)/u,
+  // Before a quotation.
+  /(\p{sc=Han}) (?=“)/u,
+  // Next to full-width punctuation.
+  /([，。：；、（）]) | (?=[，。：；、（）])/u,
+];
+const NEEDLESS_SPACE = new RegExp(SPACE_PATTERNS.map(({ source }) => source).join('|'), 'gu');
 
 /**
  * A Chinese message has spaces around a placeholder, for an ID such as `n1`. This removes them where the value has
@@ -22,7 +27,7 @@ export function tidySpaces(text, tag) {
   const usesSpaces = joinSentences(['', ''], tag) !== '';
   if (usesSpaces) return text;
   // In a command, a space separates the user's key from the value.
-  const tidy = (/** @type {string} */ part) => (part.startsWith('`') ? part : part.replace(NEEDLESS_SPACE, '$1$2$3'));
+  const tidy = (/** @type {string} */ part) => (part.startsWith('`') ? part : part.replace(NEEDLESS_SPACE, '$1$2$3$4'));
   return text
     .split(/(`[^`]*`)/)
     .map(tidy)
