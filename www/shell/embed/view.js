@@ -356,8 +356,10 @@ export class ElementView {
   async #recoverFrom(error, { text, scene, isLive }) {
     const message = errorMessage(error);
     // A missing module is a `TypeError`, and a mismatched wasm a `LinkError`.
-    if (isRefusal(error))
-      return { message, translation: /** @type {{ translation?: string }} */ (error).translation ?? message };
+    if (isRefusal(error)) {
+      const { translation = message } = /** @type {{ translation?: string }} */ (error);
+      return { message, translation };
+    }
     await this.#restartIfOutdated({ text, scene, isLive, source: this.#shown.source });
     const wordIn = (/** @type {string} */ tag) => stageTexts(tag).notLoaded({ reason: message });
     return { message: wordIn('en'), translation: wordIn(languageTag(this.#element)) };
