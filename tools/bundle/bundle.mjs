@@ -254,6 +254,8 @@ const sharedOptions = (outdir, options) => ({
   bundle: true,
   format: 'esm',
   target: TARGET,
+  // A JSON file would otherwise export each key as a string, which bundlers reject if they build for ES2020.
+  supported: { 'arbitrary-module-namespace-names': false },
   minify: true,
   sourcemap: true,
   // LICENSES.txt has them, also for packages without such comments.

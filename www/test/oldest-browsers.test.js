@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { test } from 'node:test';
+import { build } from 'esbuild';
 import { readStyles } from '../../tools/shared/styles.mjs';
 import { OLDEST } from '../core/model/oldest-browsers.js';
 
@@ -79,6 +80,12 @@ test('built scripts, with their libraries, use no newer interface', () => {
   assert.deepEqual(found.sort(), Object.keys(NEWER_IN_SCRIPTS).sort());
   // The build cannot rewrite this syntax.
   assert.deepEqual(text.match(/\(\?<[=!].{20}|import\.meta\.resolve/g), null);
+});
+
+// A site that embeds the element builds it again for its own browsers. The stage `hosts` tries the real tools.
+test('a bundler can rewrite the element for ES2020, as VitePress does', async () => {
+  const options = { bundle: true, splitting: true, format: 'esm', outdir: 'unused', write: false, logLevel: 'silent' };
+  await assert.doesNotReject(build({ ...options, entryPoints: ['dist/raft-playground.js'], target: 'es2020' }));
 });
 
 test('built styles use no newer feature', async () => {
