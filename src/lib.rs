@@ -65,7 +65,6 @@
 
 #[doc(hidden)]
 pub mod bench;
-mod bug_search;
 pub mod check;
 mod compat;
 #[doc(hidden)]
@@ -89,8 +88,9 @@ pub mod raft;
 mod reachability;
 pub mod rng;
 pub mod scenario;
+#[doc(hidden)]
+pub mod search;
 pub mod sim;
-mod simple_protocol;
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 mod story;
 #[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]

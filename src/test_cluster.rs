@@ -36,8 +36,6 @@ use std::io::Write;
 use std::marker::PhantomData;
 use std::ops::Range;
 
-use crate::bug_search::swarm_gaps::SwarmGap;
-use crate::bug_search::{FailingRun, Shrinker, SwarmConfig, counterexample_scenario};
 use crate::check::{Gap, LIVENESS};
 pub use crate::drive::explore::Bounds;
 use crate::drive::explore::{Search, Status};
@@ -48,6 +46,8 @@ use crate::playground::{self, Playground};
 use crate::protocol::FromSizes;
 use crate::protocol::explore::Explorable;
 use crate::scenario::{Condition, Line, Scenario, ScriptAction, Wait};
+use crate::search::swarm_gaps::SwarmGap;
+use crate::search::{FailingRun, Shrinker, SwarmConfig, counterexample_scenario};
 use crate::sim::{Links, Refused};
 use crate::types::{NodeId, Span, Time};
 

@@ -3,11 +3,11 @@
 use std::process::ExitCode;
 use std::time::Instant;
 
-use crate::bug_search::bug_recipes::{BugRecipe, SearchMethod, recipe_for, recipes};
-use crate::bug_search::find_bug::{find_bug_until, search_without_bug_until};
-use crate::bug_search::{ControlSearch, Reproduction};
 use crate::playground::{bugs, protocols};
 use crate::protocol::Bug;
+use crate::search::bug_recipes::{BugRecipe, SearchMethod, recipe_for, recipes};
+use crate::search::find_bug::{find_bug_until, search_without_bug_until};
+use crate::search::{ControlSearch, Reproduction};
 use crate::sim::Refused;
 use crate::types::did_you_mean;
 use clap::Args;

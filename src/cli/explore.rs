@@ -4,12 +4,12 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use crate::bug_search::counterexample_scenario;
 use crate::check::{Gap, LINEARIZABILITY};
 use crate::compat::json::with_former_fields;
 use crate::drive::explore::{Bounds, ExploreProgress, Search, Status};
 use crate::playground::{self, AnyExplorer, Playground, Schedule};
 use crate::scenario::{self, Failure, Scenario};
+use crate::search::counterexample_scenario;
 use crate::sim::Refused;
 use clap::{Args, ValueEnum};
 use indicatif::{ProgressBar, ProgressStyle};

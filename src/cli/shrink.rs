@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use crate::bug_search::{FailingRun, Shrinker};
 use crate::compat::json::with_former_fields;
 use crate::scenario::{self, Scenario};
+use crate::search::{FailingRun, Shrinker};
 use crate::sim::Refused;
 use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};

@@ -6,13 +6,13 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 
-use crate::bug_search::swarm_gaps::SwarmGap;
-use crate::bug_search::{FailedSeed, Shrinker, SwarmConfig};
 use crate::check::{Gap, LINEARIZABILITY, LIVENESS};
 use crate::compat::json::with_former_fields;
 use crate::drive::fault_run::{Failed, Passed};
 use crate::playground;
 use crate::scenario::Scenario;
+use crate::search::swarm_gaps::SwarmGap;
+use crate::search::{FailedSeed, Shrinker, SwarmConfig};
 use crate::sim::Refused;
 use crate::types::Span;
 use clap::Args;

@@ -5,8 +5,8 @@ use std::process::ExitCode;
 
 use crate::compat::json::with_former_fields;
 use crate::playground::Playground;
+use crate::playground::explain::{Asked, Claim, Explained};
 use crate::playground::timeline::Moment;
-use crate::playground::why::{Asked, Claim, Explained};
 use crate::scenario::{self, Failure, Scenario, log_history};
 use crate::sim::Refused;
 use clap::Args;

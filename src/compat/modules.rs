@@ -7,10 +7,6 @@ pub mod history {
     pub use crate::addons::history::{HistoryFile, MAX_MEGABYTES, STEPS};
 }
 
-pub mod search {
-    pub use crate::bug_search::*;
-}
-
 pub mod more_protocols {
     pub use crate::protocols::{Eventual, TwoPhaseCommit, Viewstamped};
 }

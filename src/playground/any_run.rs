@@ -8,11 +8,11 @@ use crate::check::{Gap, ViolationKind};
 use crate::drive::explore::{Bounds, Search};
 use crate::kv::{Command, ShownKeys};
 use crate::metrics::Metrics;
+use crate::playground::explain::{ExperimentCluster, ExplainSource, Record};
 use crate::playground::timeline::{LoggedEvent, ObservedRun, RequestRow, RunState};
 use crate::playground::view::{CheckCard, MessageDetails, OptionCard, ShownMessages, Transition, View};
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 use crate::playground::view::{MessageCard, activity::ClusterActivity};
-use crate::playground::why::{ExperimentCluster, ExplainSource, Record};
 use crate::protocol::explore::Explorable;
 use crate::protocol::view::{Epoch, Landmark, Retry};
 use crate::protocol::{Breach, NO_BUG, TimerName};

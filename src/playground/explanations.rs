@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::Playground;
-use super::why::{
+use super::explain::{
     self, Answer, Asked, Candidacy, Claim, Explained, Finding, History, Original, Question, QuizTopic, Record,
 };
 use crate::kv::ShownKeys;
@@ -54,7 +54,7 @@ impl Explanations<'_> {
 
     /// Why a choice of a question to a learner is right or wrong. Any node that the topic names must exist.
     pub(crate) fn quiz_reason(&self, topic: QuizTopic) -> Result<Vec<Claim>, String> {
-        why::quiz_reason((self.cluster.present().explain_source(), &self.record), self, topic)
+        explain::quiz_reason((self.cluster.present().explain_source(), &self.record), self, topic)
     }
 
     pub(crate) fn answer(&self, asked: Asked) -> Result<Explained, Refused> {
@@ -76,7 +76,7 @@ impl Explanations<'_> {
 
     fn answer_with(&self, asked: Asked, original: Option<&Original<'_>>) -> Result<Explained, Refused> {
         let run = self.cluster.present().explain_source();
-        Ok(why::explain((run, &self.record), Some(self), original, asked)?)
+        Ok(explain::explain((run, &self.record), Some(self), original, asked)?)
     }
 }
 
@@ -156,7 +156,7 @@ impl Playground {
             past.present().add_to_record(&mut record, step);
         }
         let mut broken_assumptions =
-            why::broken_assumptions(self.settings.bug.as_deref(), &self.options(), self.script());
+            explain::broken_assumptions(self.settings.bug.as_deref(), &self.options(), self.script());
         if !super::impossible_states(&self.settings).is_empty() {
             broken_assumptions.push(Finding::ImpossibleStart);
         }
@@ -183,6 +183,6 @@ impl Playground {
     #[doc(hidden)]
     pub fn candidacies(&self) -> Vec<Candidacy> {
         let run = self.present();
-        why::candidacies(run.explain_source(), &run.start_record())
+        explain::candidacies(run.explain_source(), &run.start_record())
     }
 }

@@ -1,4 +1,4 @@
-//! Runs with random faults, and replays of recorded actions, for any protocol. `bug_search` decides which to run.
+//! Runs with random faults, and replays of recorded actions, for any protocol. `search` decides which to run.
 
 use super::registry::entry;
 use crate::drive::fault_run::AnyFaultRun;

@@ -42,7 +42,6 @@ mod travel;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod unread_events;
 pub mod view;
-pub(crate) mod why;
 
 #[doc(hidden)]
 pub use client_history::{ClientRequest, KeyReport, LinearizabilityReport};

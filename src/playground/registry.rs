@@ -11,6 +11,7 @@ use serde::Serialize;
 use super::any_run::{AnyRun, HAS_SEARCHES, NO_SEARCHES, timers};
 use crate::drive::fault_run::{AnyFaultRun, FaultPlan, FaultRun};
 use crate::drive::replay::{self, ReplayedCluster};
+use crate::node::Member;
 use crate::playground::settings::{CLIENTS, Settings, SettingsError};
 use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
@@ -20,7 +21,6 @@ use crate::protocols::{Eventual, TwoPhaseCommit, Viewstamped, multi_paxos::Multi
 use crate::raft::Raft;
 use crate::sim::Refused;
 use crate::sim::faults::FaultConfig;
-use crate::simple_protocol::Member;
 use crate::types::{Span, unknown_name};
 
 /// What the registry knows of a protocol.

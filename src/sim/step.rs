@@ -19,7 +19,7 @@
 //    any protocol's option of the same name, so choose one that users are unlikely to have.
 // 2. Emit `SimEvent::EnvironmentChanged`, and give the event its own kind, as `event_text.rs` describes. The fuzzer
 //    won't generate the step, and "Why?" won't consider it as a cause, unless you add it to `src/sim/faults.rs` and
-//    `src/playground/why/experiments/faults.rs`.
+//    `src/playground/explain/experiments/faults.rs`.
 //
 // In both cases, describe the step in `docs/scenarios/reference.md`, including its grammar, and run `cargo test`.
 

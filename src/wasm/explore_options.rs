@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::{old_fields, plain, refuse};
-use crate::bug_search::ExploreOptions;
+use crate::search::ExploreOptions;
 
 #[wasm_bindgen]
 extern "C" {

@@ -1,6 +1,6 @@
 //! Every injected bug breaks the invariant that it claims to break. The recipe of each bug finds such a run and shrinks
 //! it, and the same search without the bug finds nothing. A bug without a recipe of its own is searched with random
-//! faults. If they do not find it, add a recipe in `src/bug_search/bug_recipes.rs`.
+//! faults. If they do not find it, add a recipe in `src/search/bug_recipes.rs`.
 //!
 //! `cargo test --test native bug_recipes:: -- --nocapture` prints how much was searched.
 

@@ -46,7 +46,7 @@ fn declared_kinds(macro_call: &str) -> BTreeMap<&'static str, Kinds> {
     let mut groups: BTreeMap<_, Kinds> = BTreeMap::new();
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| file != "protocol/sentence.rs") {
         let origin = match file.split('/').next() {
-            _ if file.starts_with("playground/why/compat/") => "Retired",
+            _ if file.starts_with("playground/explain/compat/") => "Retired",
             Some("raft") => "Raft",
             Some("protocols") if file.starts_with("protocols/multi_paxos") => "Multi-Paxos",
             Some("protocols") => "Other protocols'",

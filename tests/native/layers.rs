@@ -14,7 +14,6 @@ const LAYERS: &[&[&str]] = &[
     &["rng"],
     &["kv", "quorum"],
     &["protocol"],
-    &["simple_protocol"],
     &["node"],
     PROTOCOLS,
     &["sim"],
@@ -23,11 +22,11 @@ const LAYERS: &[&[&str]] = &[
     &["playground::timeline"],
     &["playground::view"],
     &["playground::outcomes"],
-    &["playground::why", "playground::tla_trace"],
+    &["playground::explain", "playground::tla_trace"],
     &["playground"],
     &["scenario"],
     &["story"],
-    &["bug_search", "exercise", "host", "compat::json"],
+    &["search", "exercise", "host", "compat::json"],
     &["test_cluster"],
     &["bench"],
     // The add-ons are above the whole playground, so only the entry points can import them.
@@ -57,7 +56,7 @@ const PROTOCOL_USERS: [&str; 6] = [
 ];
 
 /// So many layers, up to `sim`, must behave in the same way on every platform.
-const CORE_LAYERS: usize = 8;
+const CORE_LAYERS: usize = 7;
 
 /// Not deterministic, or different between platforms: clocks, threads, input and output, the order of hash maps,
 /// floats.
@@ -246,10 +245,10 @@ fn wrong_imports_are_found() {
         ("raft/log.rs", "use crate::sim::Cluster;"),
         ("sim/cluster.rs", "use crate::raft::Raft;"),
         ("playground/timeline/mod.rs", "use crate::playground::open;"),
-        ("playground/view/build.rs", "use crate::playground::why::Answer;"),
+        ("playground/view/build.rs", "use crate::playground::explain::Answer;"),
         ("playground/view/build.rs", "use crate::raft::Raft;"),
         ("playground/mod.rs", "use crate::raft::Raft;"),
-        ("scenario/run.rs", "use crate::bug_search::Shrinker;"),
+        ("scenario/run.rs", "use crate::search::Shrinker;"),
         ("addons/room/machine.rs", "use crate::host::output;"),
         ("addons/room/machine.rs", "use super::server::store::Store;"),
         ("addons/room/server/mod.rs", "use crate::cli::main;"),

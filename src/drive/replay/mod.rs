@@ -12,7 +12,7 @@
 //! if other actions are removed. [`play`] skips actions whose message does not exist. It checks the invariant after
 //! each step, and reports which actions were possible and how a script writes them.
 //!
-//! `bug_search` decides which actions to remove.
+//! `search` decides which actions to remove.
 
 mod action;
 mod cluster;

@@ -12,9 +12,9 @@
 // 1. Add an entry at the end of the list, because its position is its bit in `Bugs`.
 // 2. Guard the faulty code with `config.has_bug(RaftBug::NAME)`. Report a `Breach` wherever the bug changes the outcome
 //    (see `src/raft/breaches.rs`), and add its caption to `www/core/texts/narration.js`, under its kind. "Why?" needs
-//    it in `ACTS` in `why/experiments/bug_text.rs`.
+//    it in `ACTS` in `explain/experiments/bug_text.rs`.
 // 3. Check that `cargo run --release -- bugs --find NAME` finds a violation. If it doesn't, use `swarm --bug NAME` to
-//    see what the bug really breaks before you add a better search to `src/bug_search/bug_recipes.rs`.
+//    see what the bug really breaks before you add a better search to `src/search/bug_recipes.rs`.
 // 4. Save the printed scenario, without its `expect violation`, as `src/host/bug_runs/NAME.toml`, where `run bug/NAME`
 //    finds it. Keep its `format` line, so that later rules don't change the run. Edit it so that the bug damages a
 //    write such as `x=1`, unless `www/test/break.test.js` exempts that invariant.

@@ -14,7 +14,7 @@ use std::str::FromStr;
 use serde::Serialize;
 
 use crate::playground::Playground;
-use crate::playground::why::Claim;
+use crate::playground::explain::Claim;
 use crate::scenario::goal_line::after_quoted;
 use crate::scenario::{Condition, NodeField};
 use crate::sim::unquote;

@@ -1,6 +1,6 @@
 //! The reason for one choice of a question: what "Why?" says about its condition, cut down to a sentence or two.
 
-use crate::playground::why::{Claim, Question, QuizTopic};
+use crate::playground::explain::{Claim, Question, QuizTopic};
 use crate::playground::{self, Explanations, Playground};
 use crate::protocol::{Sentence, claim, node_id, storable};
 use crate::scenario::{Condition, NodeField};

@@ -1,8 +1,8 @@
-//! JavaScript bindings of [`crate::bug_search::Exploration`], for a worker of the page.
+//! JavaScript bindings of [`crate::search::Exploration`], for a worker of the page.
 
 use wasm_bindgen::prelude::*;
 
-use crate::bug_search::{Exploration, ExploreConfig};
+use crate::search::{Exploration, ExploreConfig};
 use crate::wasm::convert::entries;
 use crate::wasm::{JsEntries, old_fields, plain, refuse, scenario};
 

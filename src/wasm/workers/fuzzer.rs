@@ -1,8 +1,8 @@
-//! JavaScript bindings of [`crate::bug_search::Fuzzer`], for a worker of the page.
+//! JavaScript bindings of [`crate::search::Fuzzer`], for a worker of the page.
 
 use wasm_bindgen::prelude::*;
 
-use crate::bug_search::{self, SwarmConfig};
+use crate::search::{self, SwarmConfig};
 use crate::types::Span;
 use crate::wasm::{JsSettings, micros, old_fields, plain, refuse, settings};
 
@@ -19,7 +19,7 @@ const FAULTS: Span = Span::secs(20);
 /// Searches for a run that breaks a guarantee.
 #[wasm_bindgen]
 pub struct Fuzzer {
-    inner: bug_search::Fuzzer,
+    inner: search::Fuzzer,
 }
 
 #[wasm_bindgen]
@@ -33,7 +33,7 @@ impl Fuzzer {
     pub fn new(js_settings: JsSettings, seed: u32) -> Result<Fuzzer, JsError> {
         let settings = settings(&js_settings)?;
         let config = SwarmConfig { settings, span: FAULTS, invariant: None, randomize: true };
-        let inner = bug_search::Fuzzer::with_recipe(config, u64::from(seed)).and_then(bug_search::Fuzzer::aimed);
+        let inner = search::Fuzzer::with_recipe(config, u64::from(seed)).and_then(search::Fuzzer::aimed);
         Ok(Fuzzer { inner: inner.map_err(refuse)? })
     }
 

@@ -7,17 +7,17 @@ import { findBlocks, stringsIn } from '../rust-wording.mjs';
 /** @import { Message } from '../po-files.mjs' */
 /** @import { Kind } from '../rust-sentences.mjs' */
 
-const ELECTIONS = 'src/playground/why/wording/elections.rs';
-const ENTRIES = 'src/playground/why/wording/entries.rs';
-const PHRASES = 'src/playground/why/wording/phrases.rs';
-const SENTENCES = 'src/playground/why/wording/sentences.rs';
+const ELECTIONS = 'src/playground/explain/wording/elections.rs';
+const ENTRIES = 'src/playground/explain/wording/entries.rs';
+const PHRASES = 'src/playground/explain/wording/phrases.rs';
+const SENTENCES = 'src/playground/explain/wording/sentences.rs';
 
 /** These quote a text that is translated elsewhere or not at all, or answer a question that the page never asks. */
 const WITHOUT_MESSAGE = ['event', 'mechanism', 'note', 'rule', 'no-violation'];
 
 /** Where each protocol states its general rules. Those of `any` hold for all. */
 const MECHANISMS = {
-  any: ['src/playground/why/mechanisms/cite.rs', 'fn common_rule'],
+  any: ['src/playground/explain/mechanisms/cite.rs', 'fn common_rule'],
   raft: ['src/raft/show/why/rules.rs', 'fn rule_for'],
   multi_paxos: ['src/protocols/multi_paxos/why.rs', 'fn rule_for'],
   viewstamped: ['src/protocols/viewstamped.rs', 'fn rule_for'],
@@ -282,7 +282,7 @@ function mechanismMessages([protocol, [file, anchor]]) {
 function hasMessage(name, { sources }) {
   const isOnlyIn = (/** @type {string} */ directory) => sources.every((file) => file.includes(directory));
   // Only programs get the claims in compat/, and experiments.mjs extracts those about experiments.
-  return !WITHOUT_MESSAGE.includes(name) && !isOnlyIn('/why/compat/') && !isOnlyIn('/why/experiments/');
+  return !WITHOUT_MESSAGE.includes(name) && !isOnlyIn('/explain/compat/') && !isOnlyIn('/explain/experiments/');
 }
 
 /**

@@ -15,8 +15,8 @@ const UNTRANSLATED = [
 ];
 
 /** No answer has these reasons any longer. */
-const RETIRED_SOURCE = 'src/playground/why/compat/';
-const RESULT_SOURCE = 'src/playground/why/experiments/';
+const RETIRED_SOURCE = 'src/playground/explain/compat/';
+const RESULT_SOURCE = 'src/playground/explain/experiments/';
 
 const NOTES = {
   event: 'Write a whole sentence. English that starts with a verb continues after {who}.',

@@ -7,9 +7,9 @@ import { findBlocks, pairsIn, readBlock } from '../rust-wording.mjs';
 /** @import { Guide } from '../claim-messages.mjs' */
 /** @import { Message } from '../po-files.mjs' */
 
-const BUGS = 'src/playground/why/experiments/bug_text.rs';
-const CAUSES = 'src/playground/why/experiments/cause_text.rs';
-const FAULTS = 'src/playground/why/experiments/fault_text.rs';
+const BUGS = 'src/playground/explain/experiments/bug_text.rs';
+const CAUSES = 'src/playground/explain/experiments/cause_text.rs';
+const FAULTS = 'src/playground/explain/experiments/fault_text.rs';
 const RULES = ['src/raft/show/note_text.rs', 'src/raft/show/reason_text.rs', 'src/protocols/multi_paxos/note.rs'];
 
 const WHY = { why: 'how the experiment ended, as a translated clause such as "n1 would become a stable leader"' };

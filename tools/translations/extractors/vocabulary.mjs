@@ -9,7 +9,7 @@ const FACT_FILES = [
   'src/sim/payload.rs',
   'src/raft/show/*.rs',
   'src/protocols/**/*.rs',
-  'src/simple_protocol/message.rs',
+  'src/node/message.rs',
 ];
 
 /** Such as `votedFor`, `AppendEntries` and `Raft §5.2`, which are the same in every language. */

@@ -1,6 +1,6 @@
 // Says which write a broken guarantee harms. The simulation's own message knows entries only by their indexes.
 //
-// By the same criteria, `src/bug_search/shrink/harm.rs` makes the search prefer runs that have such a write.
+// By the same criteria, `src/search/shrink/harm.rs` makes the search prefer runs that have such a write.
 
 import { commandLabel, contentText, keyOf } from '../../core/model/commands.js';
 import { localName } from '../../core/model/names.js';

@@ -98,7 +98,7 @@ fn an_answer_says_which_node_forgot_its_vote_when_several_restarted_at_once() {
 /// A breach without words would silently be left out of an answer.
 #[test]
 fn each_kind_of_breach_has_its_words() {
-    let english = include_str!("../../../../src/playground/why/experiments/bug_text.rs");
+    let english = include_str!("../../../../src/playground/explain/experiments/bug_text.rs");
     for (file, source) in read_files("src/raft", ".rs").into_iter().chain(read_files("src/protocols", ".rs")) {
         for act in source.split("\"bug-").skip(1).filter_map(|rest| rest.split_once('"')).map(|(act, _)| act) {
             assert!(english.contains(&format!("\"{act}\"")), "{file}: {act}");

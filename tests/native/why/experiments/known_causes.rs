@@ -25,8 +25,8 @@ fn no_answer_about_known_causes_has_a_flaw_and_every_kind_of_claim_occurs() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 
-    let for_programs = read_files("src/playground/why/compat", "persists.rs");
-    for (file, source) in read_files("src/playground/why/experiments", ".rs").into_iter().chain(for_programs) {
+    let for_programs = read_files("src/playground/explain/compat", "persists.rs");
+    for (file, source) in read_files("src/playground/explain/experiments", ".rs").into_iter().chain(for_programs) {
         let calls = source.split("claim!(").skip(1).chain(source.split("reason!(").skip(1));
         for kind in calls.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next()) {
             assert!(seen.contains(kind), "{file}: no answer had `{kind}`");

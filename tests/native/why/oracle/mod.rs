@@ -288,10 +288,11 @@ fn check<P: Protocol>(settings: &[&str], unsafe_steps: &[&[&str]], claims: u64, 
 /// The kinds of claims in the source, each with the protocol that must reach it, if it belongs to one.
 fn declared_kinds() -> Vec<(Option<&'static str>, String)> {
     // A question to a learner states its own condition, and the experiments have their own judge.
-    let is_for_quiz =
-        |file: &str| ["scenario/ask/reasons.rs", "playground/why/votes.rs", "playground/why/quiz.rs"].contains(&file);
+    let is_for_quiz = |file: &str| {
+        ["scenario/ask/reasons.rs", "playground/explain/votes.rs", "playground/explain/quiz.rs"].contains(&file)
+    };
     let is_experiment =
-        |file: &str| file.starts_with("playground/why/experiments") || file.ends_with("compat/persists.rs");
+        |file: &str| file.starts_with("playground/explain/experiments") || file.ends_with("compat/persists.rs");
     let is_judged = |file: &str| !is_for_quiz(file) && !is_experiment(file);
     let mut kinds = Vec::new();
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_judged(file)) {
