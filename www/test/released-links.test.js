@@ -72,6 +72,18 @@ test('the rest of the script in a link plays under the rules of its release', as
   }
 });
 
+test('a saved run and a link in format 8 point at what they pointed at', async () => {
+  const atN1 = (/** @type {number} */ step) => ({ step, pointer: { kind: 'servers', nodes: ['n1'] } });
+  const expected = { 'saved-pointers.toml': [atN1(1), atN1(3)], 'link-in-a-script.txt': [atN1(1)] };
+  for (const [name, pointers] of Object.entries(expected)) {
+    const { text = '' } = await readPastedText(read(`dd9743db/stored/${name}`));
+    assert.match(text, /^format = 8\n/, name);
+    const core = openText(text);
+    while (core.continue_seek(1000) === undefined);
+    assert.deepEqual(core.pointers_since(0).pointers, pointers, name);
+  }
+});
+
 test('a branch without a hash gets the rules of the run that it joins', async () => {
   for (const folder of FOLDERS) {
     const session = await open(read(`${folder}branch-shown.toml`));

@@ -5,7 +5,8 @@
 // the story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come
 // from today's stories. tests/split-scenes.json names the scenes into which a scene of a release was split later. The
 // lecturer's questions are listed without their position `after`, which changes when a story gets more scenes.
-// `slide` has the lines and the note of a slide, and `unasked` the scenes whose questions the lecturer has removed.
+// `slide` has the lines, note, diagram and answer of a slide, and `unasked` the scenes whose questions the lecturer has
+// removed.
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -88,7 +89,8 @@ for (const file of files) {
       const place = `part ${at + 1}`;
       assert.equal(parts[at].title, title, place);
       if (slide) {
-        assert.deepEqual({ lines: parts[at].slide, note: parts[at].note }, slide, place);
+        const { slide: lines, note, diagram, answer } = parts[at];
+        assert.deepEqual({ lines, note, diagram, answer }, { diagram: undefined, answer: undefined, ...slide }, place);
       } else {
         assert.deepEqual([...scenesOf(parts[at].text).values()], expectedScenes(release, part, scenes), place);
         for (const id of unasked) assert.ok(!askingScenes(parts[at].text).includes(id), `${place} asks after ${id}`);

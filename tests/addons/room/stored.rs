@@ -96,7 +96,7 @@ fn the_state_of_each_format_opens_whole_and_its_rooms_go_on() {
     }
 }
 
-/// `tests/released/6cf05d4b/README.md` describes the rooms.
+/// `tests/released/README.md` describes the rooms.
 #[test]
 fn the_state_of_each_release_opens_whole_and_its_rooms_go_on() {
     let folders = fs::read_dir(released()).unwrap().map(|release| release.unwrap().path().join("master"));
@@ -112,6 +112,13 @@ fn the_state_of_each_release_opens_whole_and_its_rooms_go_on() {
         assert_eq!(server.participant(code("ended"), "anna").latest["runs"]["runs"][0]["title"], "Für drei");
         server.start_room(Some("talk"));
     }
+}
+
+#[test]
+fn a_stored_story_in_format_8_keeps_its_pointer() {
+    let (server, _) = open_copy(&released().join("dd9743db/master"));
+    let room = next(&mut server.presenter(&server.start_room(Some("mine"))));
+    assert_eq!(room["pointers"][0]["pointer"], json!({ "kind": "servers", "nodes": ["n1", "n3"] }));
 }
 
 #[test]
@@ -287,6 +294,7 @@ fn show_slides(server: &RoomServer, code: &str, folder: &Path) {
     for slide in slides {
         presenter.ok(json!({ "do": "open", "part": slide["part"] }));
         assert_eq!(presenter.latest["room"]["slide"], slide["lines"]);
+        assert_eq!(presenter.latest["room"]["diagram"], slide["diagram"]);
         assert_eq!(presenter.latest["notes"]["notes"], slide["notes"]);
         if presenter.latest["room"]["hasQuestion"] == true {
             presenter.ok(json!({ "do": "ask" }));

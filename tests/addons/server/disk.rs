@@ -2,8 +2,11 @@
 
 use std::fs;
 use std::os::unix::fs::FileExt;
+use std::path::Path;
 
-use crate::common::{Cluster, Node, PROGRAM, command, temporary_folder, wait_for};
+use serde_json::Value;
+
+use crate::common::{Cluster, Node, PROGRAM, command, copy_folder, temporary_folder, wait_for};
 
 const ALONE: &[&str] = &["--peers", "n1=127.0.0.1:0"];
 
@@ -39,6 +42,30 @@ fn a_folder_of_format_1_opens_whole_and_only_for_its_node() {
     let bytes = fs::read(&wal).unwrap();
     fs::write(&wal, [&bytes[..80], &[!bytes[80]], &bytes[81..]].concat()).unwrap();
     refuses("n1", ALONE, "wal is damaged near byte");
+}
+
+/// `tests/released/README.md` lists the requests to the cluster that was recovered.
+#[test]
+fn a_folder_that_recover_wrote_opens_whole_and_in_its_new_cluster() {
+    let stored = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/dd9743db/recovered-node");
+    let folder = temporary_folder();
+    let data = folder.path().join("n1");
+    copy_folder(&stored, &data);
+    fs::remove_file(data.join("status.json")).unwrap();
+    let node = Node::start("n1", &data, &[ALONE, &["--cluster", "test"]].concat()).unwrap();
+    // Each retry gets its first answer, and changes nothing.
+    node.client().expect(
+        r#"DELETE /v1/keys/a?id=3 → 200
+        PUT /v1/keys/a?id=1 {"value":"1"} → 200
+        GET /v1/keys/a → 404
+        GET /v1/keys/b → 200 in the snapshot
+        GET /v1/keys/%C3%BC → 200 in the log"#,
+    );
+    let status = node.status();
+    let expected: Value = serde_json::from_slice(&fs::read(stored.join("status.json")).unwrap()).unwrap();
+    for field in ["cluster", "cluster_id", "keys", "voters"] {
+        assert_eq!(status[field], expected[field], "{field}");
+    }
 }
 
 #[test]

@@ -89,6 +89,19 @@ fn every_stored_file_gives_the_result_of_its_release_without_a_warning() {
     }
 }
 
+/// A pointer has no effect on the run, so the hash would not show its loss.
+#[test]
+fn a_file_in_format_8_keeps_its_pointers_when_it_is_written_again() {
+    let point_lines =
+        |text: &str| text.lines().filter(|line| line.starts_with("point ")).map(String::from).collect::<Vec<_>>();
+    for (name, count) in [("saved-pointers.toml", 2), ("every-pointer.toml", 8)] {
+        let text = read(&released(&format!("dd9743db/stored/{name}")));
+        assert!(text.starts_with("format = 8\n"), "{name}");
+        assert_eq!(point_lines(&text).len(), count, "{name}");
+        assert_eq!(point_lines(&scenario(&text).to_string()), point_lines(&text), "{name}");
+    }
+}
+
 #[test]
 fn a_stored_branch_gets_the_rules_of_the_run_that_it_joins() {
     for folder in folders() {

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use crate::addons::room::definitions::{Definitions, Program};
 use crate::addons::room::wire::File;
 use crate::scenario::{self, Scenario, ScriptAction};
-use crate::story::lecture::{Lecture, LectureQuestion, Story};
+use crate::story::lecture::{Lecture, LectureQuestion, Slide, Story};
 
 #[derive(Clone, PartialEq, Debug)]
 struct ScriptedScene {
@@ -66,6 +66,10 @@ fn expected_scenes(split: &Value, story: &Story, shown: &Value) -> Vec<ScriptedS
     expected
 }
 
+fn describe_slide(slide: &Slide) -> Value {
+    json!({ "lines": slide.lines(), "note": slide.note, "diagram": slide.diagram, "answer": slide.answer })
+}
+
 fn describe_question(LectureQuestion { text, kind, choices, scene, .. }: &LectureQuestion) -> Value {
     json!({ "text": text, "kind": kind, "choices": choices, "scene": scene })
 }
@@ -104,8 +108,11 @@ fn the_lectures_of_each_release_show_what_they_showed() {
                     scenes_of(&parts[at].text).into_iter().map(|(_, scene)| scene).collect();
                 assert_eq!(scenes, expected_scenes(split, &part.story, &shown["scenes"]), "{place}");
                 assert!(shown.get("title").is_none_or(|title| *title == parts[at].title), "{place}");
-                let slide = parts[at].slide.as_ref().map(|slide| json!({ "lines": slide.lines(), "note": slide.note }));
-                assert_eq!(slide.unwrap_or_default(), shown["slide"], "{place}");
+                let slide = parts[at].slide.as_ref().map(describe_slide).unwrap_or_default();
+                assert_eq!(slide.is_null(), shown["slide"].is_null(), "{place}");
+                for key in ["lines", "note", "diagram", "answer"] {
+                    assert_eq!(slide[key], shown["slide"][key], "{key} of {place}");
+                }
                 let questions: Vec<Value> = parts[at].questions.iter().map(describe_question).collect();
                 assert_eq!(questions, shown["questions"].as_array().cloned().unwrap_or_default(), "{place}");
             }
