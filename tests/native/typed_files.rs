@@ -1,6 +1,6 @@
 //! Scenario files as people type and save them. `www/test/typed-files.test.js` gives the same files to the page.
 //!
-//! Each row of `tests/typed-files.json` changes the clean file: `replace` has pairs of texts, `repeat` stands for `@`, and
+//! Each row of `typed-files.json` changes the clean file: `replace` has pairs of texts, `repeat` stands for `@`, and
 //! `text` replaces everything. The result is that of the clean file, unless the row `differs`, `fails`, or has an `error`.
 
 use raft_playground::playground::{self, settings::Settings};
@@ -29,7 +29,7 @@ fn bytes_of(clean: &str, row: &Value) -> Vec<u8> {
 
 #[test]
 fn a_file_gives_the_result_of_the_clean_one_or_a_message_with_its_line() {
-    let table: Value = serde_json::from_str(include_str!("../typed-files.json")).unwrap();
+    let table: Value = serde_json::from_str(include_str!("typed-files.json")).unwrap();
     let lines: Vec<&str> = table["clean"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
     let file = empty_folder("typed_files").join("x.toml");
     let run_row = |row: &Value| {

@@ -168,7 +168,7 @@ const rightLetters = ({ choices }) => choices.flatMap((choice) => (choice.is_rig
 
 // src/addons/room/definitions_tests.rs gives the same files to the room server.
 test('the page reads a lecture as the room server does', async () => {
-  const { story, cases } = JSON.parse(read('../tests/lecture-files.json'));
+  const { story, cases } = JSON.parse(read('test/lecture-files.json'));
   for (const { text, error, ...expected } of cases) {
     const loading = load(text.replaceAll('STORY', story));
     if (error) {

@@ -95,7 +95,7 @@ test('what learners often ask finds its section among the first two results, fro
 });
 
 test('questions from forums find an answer among the first three results', () => {
-  const { questions } = JSON.parse(readFileSync('tests/forum-questions.json', 'utf8'));
+  const { questions } = JSON.parse(readFileSync('www/test/forum-questions.json', 'utf8'));
   for (const favored of FAVORED) {
     const isAnswered = ({ question, answeredBy }) =>
       searches

@@ -3,7 +3,7 @@
 //
 // The JSON file beside each lecture has what the reader of its release made of the stories of its release: the scene of
 // the story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come
-// from today's stories. tests/split-scenes.json names the scenes into which a scene of a release was split later. The
+// from today's stories. www/test/split-scenes.json names the scenes into which a scene of a release was split later. The
 // lecturer's questions are listed without their position `after`, which changes when a story gets more scenes.
 // `slide` has the lines, note, diagram and answer of a slide, and `unasked` the scenes whose questions the lecturer has
 // removed.
@@ -27,7 +27,7 @@ const shippedStory = (name) => read(`www/scenarios/${name}.toml`);
 const load = (text) => loadLecture(text, wasm, async (name) => shippedStory(name));
 
 /** @type {Record<string, Record<string, string[]>>} */
-const SPLIT = JSON.parse(read('tests/split-scenes.json'));
+const SPLIT = JSON.parse(read('www/test/split-scenes.json'));
 
 /**
  * The scenes by their IDs. `start` counts the lines before a scene that are no texts.
@@ -128,7 +128,7 @@ test('each inserted scene of a shipped story is skipped with the scene that it w
     for (const id of inserted) {
       const [origin, pieces] =
         splits.find(([key, ids]) => key.startsWith(`${name} `) && ids.includes(id)) ??
-        assert.fail(`add the scene ${id} of ${name} to tests/split-scenes.json`);
+        assert.fail(`add the scene ${id} of ${name} to www/test/split-scenes.json`);
       const { parts } = await load(`[[part]]\nscenario = "${name}"\nskip = [${origin.split(' ')[1]}]`);
       const others = story.filter(([each]) => !pieces.includes(each)).map(([, scene]) => scene);
       assert.deepEqual([...scenesOf(parts[0].text).values()], others, origin);

@@ -11,7 +11,7 @@ import { decodeText } from '../core/model/decode-text.js';
 import { wasm } from './packages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 
-const table = JSON.parse(readFileSync(new URL('../../tests/typed-files.json', import.meta.url), 'utf8'));
+const table = JSON.parse(readFileSync(new URL('../../tests/native/typed-files.json', import.meta.url), 'utf8'));
 
 function bytesOf({ text = table.clean.join('\n'), replace = [], repeat, encoding = 'utf8' }) {
   for (let at = 0; at < replace.length; at += 2) text = text.replaceAll(replace[at], () => replace[at + 1]);

@@ -323,7 +323,7 @@ fn a_lecture_that_takes_the_name_of_its_own_scenario_keeps_that_scenario() {
 
 #[test]
 fn spelling_changes_no_id() {
-    let typed = table("tests/typed-files.json");
+    let typed = table("tests/native/typed-files.json");
     let clean = typed["clean"].as_array().unwrap().iter().filter_map(Value::as_str).collect::<Vec<_>>().join("\n");
     let is_same = |row: &&Value| row.as_object().unwrap().keys().eq(["replace"]);
     let rows: Vec<&Value> = typed["files"].as_array().unwrap().iter().filter(is_same).collect();
@@ -424,7 +424,7 @@ fn every_change_of_meaning_changes_the_id() {
 /// `www/test/lecture-file.test.js` gives the same files to the page.
 #[test]
 fn the_room_server_reads_a_lecture_as_the_page_does() {
-    let table = table("tests/lecture-files.json");
+    let table = table("www/test/lecture-files.json");
     for case in table["cases"].as_array().unwrap() {
         let result = read(&case["text"].as_str().unwrap().replace("STORY", table["story"].as_str().unwrap()));
         if let Some(error) = case["error"].as_str() {

@@ -38,7 +38,7 @@
 //! 2. [`LecturePart::edit`] gives a story the lecturer's sentences and notes (`edit.rs`). It changes only `say`,
 //!    `note` and `ask` lines, so the run stays the same.
 //!
-//! `tests/lecture-files.json` has the cases that the web app and the room server must both pass.
+//! `www/test/lecture-files.json` has the cases that the web app and the room server must both pass.
 
 mod edit;
 mod file;

@@ -91,10 +91,10 @@ fn program_of(text: &str) -> Program {
 
 #[test]
 fn the_lectures_of_each_release_show_what_they_showed() {
-    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests");
-    let split = read_json(&tests.join("split-scenes.json"));
+    let project = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let split = read_json(&project.join("www/test/split-scenes.json"));
     let mut count = 0;
-    for release in paths_in(&tests.join("released")) {
+    for release in paths_in(&project.join("tests/released")) {
         let split = &split[release.file_name().unwrap().to_str().unwrap()];
         for path in paths_in(&release.join("lectures")).filter(|path| path.extension().unwrap() == "toml") {
             let text = fs::read_to_string(&path).unwrap();
