@@ -32,7 +32,7 @@ usage: ./build.sh COMMAND
                      git         install the latest commit with `cargo install --git`, and serve its web app
                      faults      inject 1,000 faults into a real cluster, and check the client history
                      simulation  run the real server's code under simulated faults for ten minutes
-                     upgrade     build each earlier release, and upgrade its cluster one node at a time
+                     upgrade     build the last release, and upgrade its cluster one node at a time
   fuzz [TARGET...] [seconds]
                    fuzz the given targets, or all of them, for 600 seconds each by default. The targets cover the
                    parsers (steps, conditions, scripts, links, histories) and a node's log, snapshot and frame readers.

@@ -1,5 +1,5 @@
 // The types of the npm package say what the element's own code does, and a script can use them. `tsc` checks it.
-// tests/e2e/released.spec.js compares the attributes and the details of the events with a running element.
+// tests/e2e/element-reference.spec.js compares the attributes and event details with a running element.
 import type { RaftPlayground, Scene, Selected, View } from '../../tools/npm/raft-playground.js';
 import type { Thing } from '../../www/core/model/labels.js';
 import type { RaftPlayground as Real } from '../../www/shell/embed/raft-playground.js';

@@ -36,6 +36,9 @@ need_program() {
   touch "$TEST_RUN/program"
 }
 
+# Prints the commit of the last release, which is the only one whose samples tests/released/ keeps.
+last_release() { basename "$(dirname tests/released/*/manual)"; }
+
 # need_released_program COMMIT: builds the CLI of a release from the Git history, as $TARGET_DIR/releases/COMMIT.
 need_released_program() {
   local source=$TEST_RUN/release-$1 target=$TARGET_DIR/releases
@@ -218,15 +221,13 @@ stage_faults() {
 stage_simulation() {
   cargo test --locked --lib server::tests::simulation -- --ignored --nocapture
 }
-# A rolling upgrade from each release that has real nodes. Those are the releases with HTTP routes.
+# A rolling upgrade from the last release.
 stage_upgrade() {
-  local routes release
-  for routes in tests/released/*/routes.json; do
-    release=$(basename "${routes%/*}")
-    note "upgrading from the release $release"
-    need_released_program "$release"
-    EARLIER_RELEASE=$(realpath "$TARGET_DIR/releases/$release") cargo test --locked --test cluster upgrade:: -- --ignored
-  done
+  local release
+  release=$(last_release)
+  note "upgrading from the release $release"
+  need_released_program "$release"
+  EARLIER_RELEASE=$(realpath "$TARGET_DIR/releases/$release") cargo test --locked --test cluster upgrade:: -- --ignored
 }
 stage_wasm-firefox() {
   need_browsers firefox
@@ -294,15 +295,11 @@ stage_crates() {
   # The first build of a new crate prints nothing.
   browser_tests 1500 --test-concurrency=2 tests/crates/{crates,npm}.test.js
 }
-# What earlier releases offered, in the published web app, the npm package and the CLI's servers. The unit tests here
-# also run in the unit stages, but mostly against the local build, whose wasm exports more.
+# What each release stored opens in the published web app. These tests also run in the unit stages, but mostly against the
+# local build, whose wasm exports more.
 stage_released() {
-  local unit_tests
-  need_npm_package
-  need_program
-  unit_tests=$(grep -lE 'released-files|tests/released' "${UNIT_TESTS[@]}")
-  # shellcheck disable=SC2086 # one word for each file
-  guard 700 node --test --test-reporter=spec --test-concurrency=2 tests/crates/released.test.js $unit_tests
+  # shellcheck disable=SC2046 # one word for each file
+  browser_tests 700 --test-concurrency=2 $(grep -lE 'released-files|tests/released' "${UNIT_TESTS[@]}")
 }
 # The commands in the manual, `raft-playground serve`, and a short form of what otherwise runs only by name.
 stage_smoke() {

@@ -1,4 +1,4 @@
-// What each release wrote or offered: tests/released/RELEASE/FOLDER/.
+// What each release wrote: tests/released/RELEASE/FOLDER/.
 
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -11,7 +11,7 @@ const root = fileURLToPath(new URL('../../tests/released/', import.meta.url));
  * The file of this name from each release that has one.
  *
  * @param {string} name
- * @param {'page' | 'js' | 'site' | 'stored' | 'test-runs' | '.'} [folder]
+ * @param {'page' | 'site' | 'stored' | 'test-runs'} [folder]
  */
 export function releasedFiles(name, folder = 'page') {
   const files = readdirSync(root)

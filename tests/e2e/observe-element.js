@@ -1,6 +1,5 @@
 // Finds the attributes and the events of <raft-playground> by using it in a browser. It declares neither: it reads its
 // attributes when it needs them, and sends its events from several files.
-/* global Element, window -- some functions run in the page */
 import { parseOptions } from '../../www/core/session/url-options.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -86,24 +85,10 @@ export async function observeElement(page, url) {
   const attributes = new Set((await readObserved(page)).attributes);
   for (const name of listOptions().filter((each) => !attributes.has(each))) {
     await lab.evaluate((element, attribute) => element.setAttribute(attribute, `wrong-${attribute}`), name);
-    // A change of `panels` reloads the Lab, which only then reports the error. Earlier releases have no `load`.
-    await lab.evaluate((/** @type {HTMLElement & { load?: () => Promise<void> }} */ element) => element.load?.());
+    // A change of `panels` reloads the Lab, which only then reports the error.
+    await lab.evaluate((element) => element.load());
     const refusals = (await readObserved(page)).details.refused;
     if (String(refusals).includes(`wrong-${name}`)) attributes.add(name);
   }
   return { attributes: [...attributes], details: (await readObserved(page)).details };
-}
-
-/**
- * As lines of names.txt: `attribute scene`, `event scene`, `detail scene.number`.
- *
- * @param {Observed} observed
- */
-export function listObserved({ attributes, details }) {
-  const keysOf = (/** @type {unknown} */ detail) => (typeof detail === 'object' ? Object.keys(detail ?? {}) : []);
-  const events = Object.entries(details).flatMap(([type, all]) => [
-    `event ${type}`,
-    ...new Set(all.flatMap(keysOf).map((key) => `detail ${type}.${key}`)),
-  ]);
-  return [...attributes.map((name) => `attribute ${name}`), ...events];
 }
