@@ -33,6 +33,7 @@ usage: ./build.sh COMMAND
                      faults      inject 1,000 faults into a real cluster, and check the client history
                      simulation  run the real server's code under simulated faults for ten minutes
                      upgrade     build the last release, and upgrade its cluster one node at a time
+                   With SAMPLES=released, the stages run the samples of the last release's manual instead of today's.
   fuzz [TARGET...] [seconds]
                    fuzz the given targets, or all of them, for 600 seconds each by default. The targets cover the
                    parsers (steps, conditions, scripts, links, histories) and a node's log, snapshot and frame readers.

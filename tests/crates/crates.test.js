@@ -2,9 +2,10 @@
 // because the first build takes minutes.
 
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
+import { readBlocks, readPage } from '../smoke/manuals.js';
 import { testServers } from './archive.js';
 import {
   cargo,
@@ -19,8 +20,7 @@ import {
 } from './crate.js';
 import { cleanUp, expect, newPage, readView, seeLeader, serve, waitUntilReady } from './user.js';
 
-const guide = readFileSync('docs/your-own-protocol.md', 'utf8');
-const [HELLO, HELLO_TEST] = [...guide.matchAll(/```rust\n(.*?)```/gs)].map(([, code]) => code);
+const [HELLO, HELLO_TEST] = readBlocks(readPage('docs/your-own-protocol.md'), 'rust');
 /** Panics when a server hears a third greeting. */
 const PANICS = HELLO.replace('self.heard += 1;', 'self.heard += 1; assert!(self.heard < 3, "too many greetings");');
 

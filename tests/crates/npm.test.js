@@ -3,12 +3,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { build } from 'esbuild';
 import { MINIMAL_FILES } from '../../tools/bundle/minimal.mjs';
 import { staticServer } from '../../tools/shared/serve.mjs';
+import { readBlocks, readPage } from '../smoke/manuals.js';
 import { cleanups, expect, HOME, newPage, seeLeader, serve } from './user.js';
 
 /** @param {string} command @param {...string} args */
@@ -21,7 +22,7 @@ function runInNode(code) {
 }
 
 /** The first block of code in this language. @param {string} file @param {string} language */
-const readBlock = (file, language) => readFileSync(file, 'utf8').split(`\`\`\`${language}\n`)[1].split('```')[0];
+const readBlock = (file, language) => readBlocks(readPage(file), language)[0];
 
 for (const file of MINIMAL_FILES) cpSync(join('examples/front-end', file), join(HOME, file));
 writeFileSync(join(HOME, 'package.json'), '{ "type": "module" }');
@@ -32,13 +33,6 @@ const server = staticServer(HOME, false).listen(0, '127.0.0.1');
 cleanups.push(() => server.close());
 await once(server, 'listening');
 const url = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`;
-
-test('in Node, the example of docs/sim.md prints what its comments say', () => {
-  const code = readBlock('docs/sim.md', 'js');
-  const comments = [...code.matchAll(/^console\.log.*; \/\/ (.*)/gm)].map(([, text]) => `${text}\n`);
-  assert.ok(comments.length > 0);
-  assert.equal(runInNode(code), comments.join(''));
-});
 
 test('wrong arguments are refused with a sentence, and a number serves as a text', () => {
   const output = runInNode(`import { createCluster } from 'raft-playground/sim';

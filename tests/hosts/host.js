@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { browsers, openPage } from '../../tools/shared/browsers.js';
 import { staticServer, TYPES } from '../../tools/shared/serve.mjs';
 import { inlineElement } from '../../www/core/model/inline-element.js';
+import { readPage } from '../smoke/manuals.js';
 
 const FOLDER = resolve('target/hosts');
 /** The longest time for one command and for one test, in milliseconds. */
@@ -34,7 +35,7 @@ export async function runLogged(cwd, command, ...args) {
  * @returns {Promise<Record<string, string>>}
  */
 export async function readRecipe(name) {
-  const text = await readFile(`docs/embedding/${name}.md`, 'utf8');
+  const text = readPage(`docs/embedding/${name}.md`);
   const blocks = text.matchAll(/`([^`\n]+)`[^`\n]*:\n\n```\w+\n(.*?\n)```/gs);
   return Object.fromEntries([...blocks].map(([, path, content]) => [path, content]));
 }
@@ -145,7 +146,7 @@ export async function checkTheme(page, chooseDark) {
 }
 
 const [GUIDE_FIGURE, GUIDE_SCENARIO] = /<div>.*?<pre hidden>\n(.*?)\n<\/pre>.*?<\/div>/s.exec(
-  await readFile('docs/embedding.md', 'utf8'),
+  readPage('docs/embedding.md'),
 );
 /** The guide's story, with a blank line and characters that mean something in Markdown, HTML and Vue. */
 export const SCENARIO = GUIDE_SCENARIO.replace('settle\n', 'settle\n\n# 1 < 2 & {{ 3 4 }}\n');

@@ -14,9 +14,10 @@ import { setTimeout } from 'node:timers/promises';
 import { browsers, openPage } from '../../tools/shared/browsers.js';
 import { makeSite } from '../../tools/site/site.mjs';
 import { RoomServer, PROGRAM } from '../addons/room/e2e/room-server.js';
+import { readPage } from '../smoke/manuals.js';
 import { LIMIT, writeProject } from './host.js';
 
-const [, RECIPE] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/classroom/administration.md', 'utf8')) ?? [];
+const [, RECIPE] = /```nginx\n(.*?)```/s.exec(readPage('docs/classroom/administration.md')) ?? [];
 const CERTIFICATE = `req -x509 -newkey rsa:2048 -nodes -days 1 -keyout example.org.key -out example.org.pem -subj /CN=test
   -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE`;
 
@@ -82,7 +83,7 @@ for (const [name, recipe] of [
 }
 
 test('nginx compresses the hosted site, and only its chunks are cached', { timeout: LIMIT }, async (context) => {
-  const [, location] = /```nginx\n(.*?)```/s.exec(readFileSync('docs/hosting.md', 'utf8'));
+  const [, location] = /```nginx\n(.*?)```/s.exec(readPage('docs/hosting.md'));
   const folder = await writeProject('nginx', { 'www/index.html': '' });
   const site = join(folder, 'www/raft');
   await makeSite('dist', site, { stories: ['election'], level: 1 });

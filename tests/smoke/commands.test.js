@@ -3,19 +3,27 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { BARE, cleanUp, HOME, serve, TARGET } from '../crates/programs.js';
+import { readVersions } from './manuals.js';
 
-const [INTRODUCTION] = readFileSync('docs/command-line.md', 'utf8').split('\n## ');
-const lines = [...INTRODUCTION.matchAll(/(?:^|`)(raft-playground [^`#\n]*[^`#\s])/gm)].map(([, line]) => line);
+function readLines(page) {
+  const [introduction] = page.split('\n## ');
+  return [...introduction.matchAll(/(?:^|`)(raft-playground [^`#\n]*[^`#\s])/gm)].map(([, line]) => line);
+}
+
+const versions = readVersions('docs/command-line.md', readLines);
+const lines = new Set(versions.flatMap(({ sample }) => sample));
 const cwd = join(HOME, 'empty');
 mkdirSync(cwd);
 // The program of a clone may have to build its page first, so it keeps the tools and their home.
 const env = { ...process.env, XDG_DATA_HOME: HOME, TMPDIR: BARE.TMPDIR, PATH: `${TARGET}/debug:${process.env.PATH}` };
 
-test('the guide has commands', () => assert.ok(lines.length >= 10, lines.join('\n')));
+test('the guide has commands', () => {
+  for (const { path, sample } of versions) assert.ok(sample.length >= 10, path);
+});
 
 for (const line of lines) {
   test(line, { timeout: 600_000 }, async (t) => {

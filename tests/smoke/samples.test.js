@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { readManual } from '../../tools/manual/manual.mjs';
 import { HOME, TARGET } from '../crates/programs.js';
+import { RELEASED, listPages, readVersions } from './manuals.js';
 import { matchOutput, readSteps, withPorts } from './samples.js';
 
 const env = {
@@ -67,10 +67,16 @@ async function follow(steps, context) {
   }
 }
 
-const manual = await readManual('.');
-for (const { source, markdown } of [{ source: 'README.md', markdown: manual.readme }, ...manual.pages]) {
-  const steps = readSteps(markdown);
-  if (steps.some(({ command }) => command)) test(`the samples in ${source}`, (context) => follow(steps, context));
+/** A released page has its own copies of the files that stand in for the reader's work. */
+function withReleasedInputs(step) {
+  if (!step.setup) return step;
+  const choose = (path) => (existsSync(join(RELEASED, path)) ? join(RELEASED, path) : path);
+  return { setup: step.setup.replace(/(?<=\$REPOSITORY\/)[\w./-]+/g, choose) };
+}
+
+for (const { path, sample } of listPages().flatMap((page) => readVersions(page, readSteps))) {
+  const steps = path.startsWith(RELEASED) ? sample.map(withReleasedInputs) : sample;
+  if (steps.some(({ command }) => command)) test(`the samples in ${path}`, (context) => follow(steps, context));
 }
 
 test('a sample matches only its own output, apart from its gaps and the numbers that may vary', () => {
