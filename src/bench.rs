@@ -14,9 +14,6 @@ use crate::rng::{Purpose, Rng};
 use crate::sim::{Cluster, Setup, schedule};
 use crate::types::{Span, Time};
 
-#[doc(hidden)]
-pub use crate::compat::bench::*;
-
 /// 5 Raft nodes and 3 busy clients.
 fn busy_raft(seed: u64) -> Cluster<Raft> {
     let settings = Settings { seed, traffic: true, ..Settings::default() };

@@ -34,9 +34,6 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::rng::StableHasher;
 use crate::types::{ClientId, KeyMap, Text, unknown_name};
 
-#[doc(hidden)]
-pub use crate::compat::kv::*;
-
 /// The maximum length of a key or a value, in bytes.
 #[doc(hidden)]
 pub const MAX_TEXT: usize = 64;

@@ -66,12 +66,13 @@
 #[doc(hidden)]
 pub mod bench;
 pub mod check;
-mod compat;
 #[doc(hidden)]
 pub mod drive;
 #[cfg(feature = "all-protocols")]
 #[doc(hidden)]
 pub mod exercise;
+#[doc(hidden)]
+pub mod internals;
 pub mod kv;
 #[doc(hidden)]
 pub mod metrics;
@@ -110,9 +111,6 @@ mod addons;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 #[doc(hidden)]
 pub mod cli;
-
-#[doc(hidden)]
-pub use crate::compat::modules::*;
 
 /// The simulations in the unit tests are faster with the CLI's allocator.
 #[cfg(all(test, feature = "cli"))]

@@ -12,9 +12,6 @@
 
 use crate::types::NodeSet;
 
-#[doc(hidden)]
-pub use crate::compat::quorum::*;
-
 /// The size of a majority of `count` nodes: more than half.
 pub fn majority(count: u32) -> u32 {
     count / 2 + 1

@@ -13,7 +13,7 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use raft_playground::check::linearizability::Judgement;
-use raft_playground::history::{HistoryFile, STEPS};
+use raft_playground::internals::history::{HistoryFile, STEPS};
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let paths: Vec<String> = std::env::args().skip(1).collect();

@@ -1,5 +1,5 @@
-//! Four products that build on the playground. Only the entry points `cli`, `wasm` and `compat` import them, and they
-//! don't import each other.
+//! Four products that build on the playground. Only the entry points `cli` and `wasm` import them, and they don't
+//! import each other.
 //!
 //! | module | product | commands |
 //! | --- | --- | --- |

@@ -204,7 +204,7 @@ impl<P: Protocol> InvariantChecker<P> {
     /// Fails if a node has panicked in the last step.
     fn check_no_panic(&mut self, cluster: &Cluster<P>) -> Result<(), Violation> {
         for event in cluster.events() {
-            if let StepEvent::Sim(SimEvent::Panicked(node, message, _)) = event {
+            if let StepEvent::Sim(SimEvent::Panicked(node, message)) = event {
                 let sentence = violation!("panics"(node, message = message.to_string()), "{node} panics: {message}");
                 let (kind, values, text) = sentence.write(&|id| P::node_name(cluster.config(), id));
                 let (phrase, value) = Phrase::with_text(&fact!("panics"(), "panics"));

@@ -28,6 +28,3 @@ pub use {
     requests::{RequestLog, RequestRow, RunPosition},
     violation::{MissingProgress, Violation},
 };
-
-#[doc(hidden)]
-pub use crate::compat::check::*;

@@ -5,7 +5,6 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use crate::check::{Gap, LINEARIZABILITY};
-use crate::compat::json::with_former_fields;
 use crate::drive::explore::{Bounds, ExploreProgress, Search, Status};
 use crate::playground::{self, AnyExplorer, Playground, Schedule};
 use crate::scenario::{self, Failure, Scenario};
@@ -55,7 +54,7 @@ pub(crate) struct Explore {
     #[command(flatten)]
     settings: SettingArgs,
     /// Check only this invariant, such as election-safety (repeatable)
-    #[arg(long, alias = "property", value_name = "NAME")]
+    #[arg(long, value_name = "NAME")]
     invariant: Vec<String>,
     /// Search order (`breadth` finds the shortest counterexample)
     #[arg(long, value_enum, value_name = "ORDER", default_value_t = SearchOrder::Breadth)]
@@ -326,11 +325,11 @@ impl Report<'_> {
         let gaps = self.explorer.gaps();
         let unchecked = gaps.iter().filter(|gap| gap.invariant == LINEARIZABILITY).map(gap_text);
         let unchecked = unchecked.reduce(|all, sentence| format!("{all} {sentence}"));
-        with_former_fields(json!({
+        json!({
             "status": status.name(), "stopped_early": stopped_early,
             "states": states, "moves": moves, "depth": depth, "waiting": waiting,
             "bytes": memory::peak(), "max_bytes": self.stopper.max_bytes, "seconds": self.time.as_secs_f64(),
             "unchecked": unchecked, "gaps": gaps, "found": self.found, "scenario": self.scenario,
-        }))
+        })
     }
 }

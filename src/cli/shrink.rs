@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use crate::compat::json::with_former_fields;
 use crate::scenario::{self, Scenario};
 use crate::search::{FailingRun, Shrinker};
 use crate::sim::Refused;
@@ -69,7 +68,7 @@ impl Shrink {
                 "invariant": invariant, "title": title, "from": from, "steps": left, "trials": trials,
                 "scenario": text, "stopped_early": stopper.stopped().map(Stop::name),
             });
-            println!("{}", with_former_fields(object));
+            println!("{object}");
         } else if let Some(command) = written {
             println!("{title}");
             println!("Shrunk from {from} steps to {left}, after {trials} trials.");

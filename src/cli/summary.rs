@@ -3,7 +3,6 @@
 use std::fmt::Write;
 
 use crate::cli::event_printer::SayLine;
-use crate::compat::json::with_former_fields;
 use crate::host::output;
 use crate::playground::timeline::RequestRow;
 use crate::playground::view::{DetailedView, NodeCard};
@@ -96,7 +95,7 @@ pub(crate) fn print_json(cluster: &Playground, failure: Option<String>, scenes: 
         object["metrics"] = json!(cluster.metrics());
     }
     // As one JSON value, the requests of a long run would need more memory than the run itself.
-    let object = with_former_fields(object).to_string();
+    let object = object.to_string();
     print!("{},\"requests\":[", object.strip_suffix('}').expect("an object"));
     for (index, row) in cluster.requests().into_iter().enumerate() {
         print!("{}{}", if index == 0 { "" } else { "," }, json!(row));

@@ -7,7 +7,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 
 use crate::check::{Gap, LINEARIZABILITY, LIVENESS};
-use crate::compat::json::with_former_fields;
 use crate::drive::fault_run::{Failed, Passed};
 use crate::playground;
 use crate::scenario::Scenario;
@@ -74,7 +73,7 @@ pub(crate) struct Swarm {
     #[arg(long, value_name = "NAME")]
     bug: Option<String>,
     /// Check only this invariant (`any` checks all of them)
-    #[arg(long, alias = "property", value_name = "NAME")]
+    #[arg(long, value_name = "NAME")]
     invariant: Option<String>,
     /// Disable random settings and targeted faults, and enable all other faults
     #[arg(long)]
@@ -226,13 +225,13 @@ impl Swarm {
             let written = written.as_ref();
             println!(
                 "{}",
-                with_former_fields(json!({
+                json!({
                     "seed": seed, "invariant": failed.invariant(), "failure": failed.failure.to_string(),
                     "again": command, "file": written.map(|written| written.file.display().to_string()),
                     "title": written.map(|written| &written.scenario.title),
                     "lines": written.map(|written| written.scenario.script.len()),
                     "fully_shrunk": written.map(|written| written.is_fully_shrunk),
-                }))
+                })
             );
         } else if let Some(Written { file, scenario, is_fully_shrunk }) = written {
             let how = if is_fully_shrunk { "shrunk to" } else { "not fully shrunk," };

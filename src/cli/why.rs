@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use crate::compat::json::with_former_fields;
 use crate::playground::Playground;
 use crate::playground::explain::{Asked, Claim, Explained};
 use crate::playground::timeline::Moment;
@@ -84,7 +83,7 @@ impl Why {
         }
         let explained = cluster.explanations()?.answer(question)?;
         if self.json {
-            println!("{}", with_former_fields(serde_json::json!(explained)));
+            println!("{}", serde_json::json!(explained));
         } else {
             print!("{}", output::shortened(&text(&explained)));
         }

@@ -56,9 +56,6 @@ pub use {
     fault_runs::{record_actions, replaces_disks_safely, replay_actions, start_fault_run, swarm_variants},
 };
 
-#[doc(hidden)]
-pub use crate::compat::playground::*;
-
 use std::any::Any;
 
 use crate::check::{Gap, ViolationKind};
@@ -484,7 +481,7 @@ impl Playground {
 
     /// Refuses `set pre_vote on`, so that it is respelled: a run records a switch only as `true` or `false`.
     fn check_switch(&self, step: &Step) -> Result<(), String> {
-        let (Step::Set(name, value) | Step::SetOn(_, name, value, _)) = step else { return Ok(()) };
+        let (Step::Set(name, value) | Step::SetOn(_, name, value)) = step else { return Ok(()) };
         let is_other_word = read_switch(value).is_some() && value.parse::<bool>().is_err();
         let is_switch = |option: &OptionCard| option.name == &**name && matches!(option.kind, Kind::Switch);
         if is_other_word && self.options().iter().any(is_switch) {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Durable, FullBuild, Protocol};
+use super::{Durable, Protocol};
 use crate::kv::Request;
 use crate::types::{NodeId, NodeSet};
 
@@ -60,10 +60,10 @@ pub enum AdminCommand {
     /// Leave the joint configuration and finish the change of members.
     Leave,
     /// Cancel a change of members that is not committed yet.
-    Cancel(FullBuild),
+    Cancel,
     /// Make this node the only member, without the agreement of a majority. For clusters that have lost their majority
     /// for good. This is unsafe: committed entries may be lost.
-    ForceNewCluster(FullBuild),
+    ForceNewCluster,
 }
 
 impl AdminCommand {
@@ -78,8 +78,8 @@ impl AdminCommand {
             | AdminCommand::Forget
             | AdminCommand::Compact
             | AdminCommand::Leave
-            | AdminCommand::Cancel(_)
-            | AdminCommand::ForceNewCluster(_) => NodeSet::EMPTY,
+            | AdminCommand::Cancel
+            | AdminCommand::ForceNewCluster => NodeSet::EMPTY,
         }
     }
 }

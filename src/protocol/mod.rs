@@ -34,7 +34,6 @@ mod durable;
 mod effects;
 mod evidence;
 pub mod explore;
-mod full_build;
 mod initial_state;
 mod injected_bug;
 mod input;
@@ -72,16 +71,12 @@ pub use sizes::{FromSizes, ProcessKind};
 pub(crate) use storable::storable;
 #[doc(hidden)]
 pub use {
-    full_build::FullBuild,
     injected_bug::{Bugs, Need},
     invariant::StepActivity,
     mechanism::{Mechanism, StatedRule},
     reason::{Claims, Topic, UncommittedEntry},
     sentence::listed,
 };
-
-#[doc(hidden)]
-pub use crate::compat::protocol::*;
 
 use std::fmt::Debug;
 use std::hash::Hash;

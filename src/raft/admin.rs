@@ -22,8 +22,8 @@ impl Raft {
             | AdminCommand::Remove(_)
             | AdminCommand::Members { .. }
             | AdminCommand::Leave => self.change_members(config, command, out),
-            AdminCommand::Cancel(_) => self.cancel_change(config, out),
-            AdminCommand::ForceNewCluster(_) => self.force_new_cluster(config, out),
+            AdminCommand::Cancel => self.cancel_change(config, out),
+            AdminCommand::ForceNewCluster => self.force_new_cluster(config, out),
         }
     }
 
@@ -54,14 +54,13 @@ impl Raft {
                 "nothing-to-compact"(node),
                 "{node} has nothing to compact: its snapshot already contains all applied entries"
             )),
-            AdminCommand::ForceNewCluster(_) if self.is_alone() => {
+            AdminCommand::ForceNewCluster if self.is_alone() => {
                 Err(refusal!("already-alone"(node), "{node} is the only member already"))
             }
             // These need no leader.
-            AdminCommand::Campaign
-            | AdminCommand::Forget
-            | AdminCommand::Compact
-            | AdminCommand::ForceNewCluster(_) => Ok(()),
+            AdminCommand::Campaign | AdminCommand::Forget | AdminCommand::Compact | AdminCommand::ForceNewCluster => {
+                Ok(())
+            }
             AdminCommand::Transfer(target) => {
                 self.check_is_leader()?;
                 self.check_transfer(target)
@@ -71,7 +70,7 @@ impl Raft {
             | AdminCommand::Remove(_)
             | AdminCommand::Members { .. }
             | AdminCommand::Leave
-            | AdminCommand::Cancel(_) => {
+            | AdminCommand::Cancel => {
                 self.check_is_leader()?;
                 self.check_membership_change(config, command)
             }

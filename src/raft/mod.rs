@@ -147,9 +147,6 @@ pub use {
     verify::variables::TlaVariables,
 };
 
-#[doc(hidden)]
-pub use crate::compat::raft::*;
-
 use bugs::RaftBug;
 use fired::fired;
 use show::{options, vocabulary, why};

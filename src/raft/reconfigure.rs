@@ -26,7 +26,7 @@ impl Raft {
             ));
         }
         // Unlike the other commands, this one needs a change to be in progress.
-        if let AdminCommand::Cancel(_) = command {
+        if let AdminCommand::Cancel = command {
             return self.check_cancel();
         }
         self.check_change_can_start(config, command)?;

@@ -6,7 +6,6 @@
 use std::fmt;
 
 use crate::playground::ProtocolCard;
-use crate::protocol::FullBuild;
 use crate::protocol::view::ANY_MESSAGE;
 use crate::scenario::goal_line::quoted;
 use crate::scenario::keywords::SCRIPT_WORDS;
@@ -61,7 +60,7 @@ pub enum ScriptAction {
     /// Asks the learner a question. Changes nothing in the cluster.
     Ask(Ask),
     /// Describes a task for the learner. Changes nothing in the cluster.
-    Goal(GoalLine, FullBuild),
+    Goal(GoalLine),
     /// Stops the run if the condition does not hold.
     Expect(Condition),
     /// Stops the run if the step succeeds.
@@ -102,9 +101,7 @@ impl ScriptAction {
                 PointLine::parse(rest).map(|line| ScriptAction::Note(format!("{POINT_PREFIX}{line}")))
             }
             ["ask", rest @ ..] => Ask::parse(rest).map(ScriptAction::Ask),
-            ["goal" | "limit" | "hint" | "solution", ..] => {
-                GoalLine::parse(words).map(|line| ScriptAction::Goal(line, FullBuild))
-            }
+            ["goal" | "limit" | "hint" | "solution", ..] => GoalLine::parse(words).map(|line| ScriptAction::Goal(line)),
             [verb, ..] if !Step::is_first_word(verb) && *verb != "settle" => {
                 // The error for an unknown step already suggests a similar step, if there is one.
                 let why = Step::read(verb, &card.timers, Roles::default()).err().unwrap_or_default();
@@ -192,7 +189,7 @@ impl ScriptAction {
 
     /// Whether the action is a text for people, and changes nothing.
     pub fn is_text(&self) -> bool {
-        matches!(self, ScriptAction::Say { .. } | ScriptAction::Note(_) | ScriptAction::Ask(_) | ScriptAction::Goal(..))
+        matches!(self, ScriptAction::Say { .. } | ScriptAction::Note(_) | ScriptAction::Ask(_) | ScriptAction::Goal(_))
     }
 
     /// Whether the action only checks something, and changes nothing.
@@ -213,7 +210,7 @@ impl fmt::Display for ScriptAction {
                 None => write!(f, "note \"{text}\""),
             },
             ScriptAction::Ask(ask) => ask.fmt(f),
-            ScriptAction::Goal(line, _) => line.fmt(f),
+            ScriptAction::Goal(line) => line.fmt(f),
             ScriptAction::Expect(condition) => write!(f, "expect {condition}"),
             ScriptAction::ExpectRefused { step, because: None } => write!(f, "expect refused {step}"),
             ScriptAction::ExpectRefused { step, because: Some(why) } => {

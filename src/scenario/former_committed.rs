@@ -16,7 +16,7 @@ pub(super) fn keep_former_committed(line: &mut Line, protocol: &str) {
         spell_out(condition);
     }
     match &mut line.action {
-        Some(ScriptAction::Goal(GoalLine::Goal { conditions, .. }, _)) => conditions.iter_mut().for_each(spell_out),
+        Some(ScriptAction::Goal(GoalLine::Goal { conditions, .. })) => conditions.iter_mut().for_each(spell_out),
         // Only here could it hold where it does not now: for a gap before a chosen slot.
         Some(ScriptAction::Expect(condition)) if protocol == "multi_paxos" => spell_out(condition),
         _ => {}

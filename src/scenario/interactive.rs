@@ -223,7 +223,7 @@ impl Run {
             let Some(written) = original.script.get(played.line) else { continue };
             match written.action {
                 // Otherwise the saved run would rest here.
-                Some(ScriptAction::Goal(GoalLine::Solution, _)) => {}
+                Some(ScriptAction::Goal(GoalLine::Solution)) => {}
                 Some(ScriptAction::ByRole(_)) => {
                     lines.extend(with_nodes(written, script.iter().filter(|recorded| played.includes(recorded))));
                 }

@@ -118,9 +118,6 @@ pub(crate) use {
     pointers::{Pointer, TimedPointer},
 };
 
-#[doc(hidden)]
-pub use crate::compat::scenario::*;
-
 use std::fmt;
 
 use crate::playground::Playground;

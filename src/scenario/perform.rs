@@ -54,7 +54,7 @@ impl Run {
 
     fn carry_out(&mut self, action: &ScriptAction, observer: Observer<'_>) -> Result<(), Refusal> {
         match action {
-            ScriptAction::Say { .. } | ScriptAction::Note(_) | ScriptAction::Ask(_) | ScriptAction::Goal(..) => Ok(()),
+            ScriptAction::Say { .. } | ScriptAction::Note(_) | ScriptAction::Ask(_) | ScriptAction::Goal(_) => Ok(()),
             ScriptAction::Expect(_) | ScriptAction::ExpectRefused { .. } => Ok(()),
             ScriptAction::Step(step) => self.apply_step(step.clone(), observer),
             ScriptAction::ByRole(text) => {

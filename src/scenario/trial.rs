@@ -15,7 +15,7 @@ impl Run {
         let first = &candidates[0];
         let mut run = Run::new(first)?;
         // A trial plays no solutions, and no file from before the tasks has one.
-        let has_task = first.script.iter().any(|line| matches!(line.action, Some(ScriptAction::Goal(..))));
+        let has_task = first.script.iter().any(|line| matches!(line.action, Some(ScriptAction::Goal(_))));
         // Nothing else compares the hash of a run that opens at its start.
         let has_unchecked_hash = first.hash.is_some() && first.opens_at.is_none();
         if !has_task && (candidates.len() > 1 || has_unchecked_hash) {

@@ -77,7 +77,7 @@ impl<'a> Validator<'a> {
             ScriptAction::Settle | ScriptAction::ExpectRefused { .. } => Ok(()),
             ScriptAction::Say { .. } | ScriptAction::Note(_) => Ok(()),
             ScriptAction::Ask(ask) => self.check_condition(&ask.first_condition()?),
-            ScriptAction::Goal(line, _) => self.check_goal_line(line),
+            ScriptAction::Goal(line) => self.check_goal_line(line),
             ScriptAction::Expect(condition) => self.check_condition(condition),
             ScriptAction::Step(step) => self.check_step(step),
             ScriptAction::Message { from, to, .. } => self.check_links(Links::One(*from, *to)),

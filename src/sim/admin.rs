@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::protocol::{AdminCommand, FullBuild, Input, Protocol, Refusal, TimerName, refusal};
+use crate::protocol::{AdminCommand, Input, Protocol, Refusal, TimerName, refusal};
 use crate::sim::clients::ClientContext;
 use crate::sim::cluster::{Cluster, Host};
 use crate::sim::execute::no_pending_write;
@@ -22,8 +22,8 @@ impl<P: Protocol> Cluster<P> {
             Step::AdminCommand(node, command) => self.send_admin_command(*node, *command),
             Step::Set(name, seed) if &**name == SEED => self.set_seed(step, seed),
             Step::Set(name, value) => self.set_option(step, None, name, value),
-            Step::SetOn(node, name, value, _) => self.set_option(step, Some(*node), name, value),
-            Step::ChangeDisk(node, op, _) => self.change_disk(*node, *op),
+            Step::SetOn(node, name, value) => self.set_option(step, Some(*node), name, value),
+            Step::ChangeDisk(node, op) => self.change_disk(*node, *op),
             Step::Restart(node) => self.restart(*node),
             Step::Pause(node) => self.pause(*node),
             Step::Resume(node) => self.resume(*node),
@@ -145,7 +145,7 @@ impl<P: Protocol> Cluster<P> {
                 .ok_or_else(|| refusal!("no-backup"(node), "{node} has no backup: expected `backup {node}` before"))?,
         };
         self.changed.insert(node);
-        self.emit(SimEvent::DiskChanged(node, op, backup_time, FullBuild));
+        self.emit(SimEvent::DiskChanged(node, op, backup_time));
         Ok(())
     }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::protocol::{AdminCommand, FullBuild};
+use crate::protocol::AdminCommand;
 use crate::sim::Roles;
 use crate::types::{NodeSet, unknown_name};
 
@@ -23,8 +23,8 @@ impl AdminCommand {
             ("forget", []) => AdminCommand::Forget,
             ("compact", []) => AdminCommand::Compact,
             ("leave", []) => AdminCommand::Leave,
-            ("cancel", []) => AdminCommand::Cancel(FullBuild),
-            ("force-new-cluster", []) => AdminCommand::ForceNewCluster(FullBuild),
+            ("cancel", []) => AdminCommand::Cancel,
+            ("force-new-cluster", []) => AdminCommand::ForceNewCluster,
             ("campaign" | "forget" | "compact" | "leave" | "cancel" | "force-new-cluster", _) => return usage(verb),
             ("transfer", [node]) => AdminCommand::Transfer(roles.node(node)?),
             ("add", [node]) => AdminCommand::Add(roles.node(node)?),
@@ -69,8 +69,8 @@ impl fmt::Display for AdminCommand {
             AdminCommand::Learn(node) => write!(f, "learn {node}"),
             AdminCommand::Remove(node) => write!(f, "remove {node}"),
             AdminCommand::Leave => f.write_str("leave"),
-            AdminCommand::Cancel(_) => f.write_str("cancel"),
-            AdminCommand::ForceNewCluster(_) => f.write_str("force-new-cluster"),
+            AdminCommand::Cancel => f.write_str("cancel"),
+            AdminCommand::ForceNewCluster => f.write_str("force-new-cluster"),
             AdminCommand::Members { voters, learners, stay } => {
                 f.write_str("members")?;
                 for id in voters.iter() {

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::kv::Request;
-use crate::protocol::{AdminCommand, Answer, Durable, FullBuild, Protocol};
+use crate::protocol::{AdminCommand, Answer, Durable, Protocol};
 use crate::sim::{DiskOp, Flight, LossReason, Step};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Span, Time};
 
@@ -65,7 +65,7 @@ pub enum SimEvent {
     /// A node crashed and lost this number of unflushed writes.
     Crashed(NodeId, usize),
     /// The code of a node panicked, with this text. The node crashes next; see [`Protocol::CATCH_PANICS`].
-    Panicked(NodeId, String, FullBuild),
+    Panicked(NodeId, String),
     /// A node restarted from its disk.
     Restarted(NodeId),
     /// A new node started with an empty disk.
@@ -75,7 +75,7 @@ pub enum SimEvent {
     /// An operator sent a command to a node.
     AdminCommand(NodeId, AdminCommand),
     /// An operator wiped, backed up or restored a node's disk. The time is that of the backup.
-    DiskChanged(NodeId, DiskOp, Time, FullBuild),
+    DiskChanged(NodeId, DiskOp, Time),
     /// A node was paused.
     Paused(NodeId),
     /// A paused node resumed.

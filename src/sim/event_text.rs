@@ -124,10 +124,10 @@ impl SimEvent {
                     sentence!("write-torn"(lost = *lost as u64), "crashes during a write to disk{}", more),
                 )
             }
-            SimEvent::Panicked(node, text, _) => (about(node), Key, sentence!("panicked"(text), "panics: {text}")),
+            SimEvent::Panicked(node, text) => (about(node), Key, sentence!("panicked"(text), "panics: {text}")),
             SimEvent::Restarted(node) => (about(node), Key, sentence!("restarted"(), "restarts from its disk")),
             SimEvent::Started(node) => (about(node), Key, sentence!("started"(), "is started with an empty disk")),
-            SimEvent::DiskChanged(node, op, time, _) => {
+            SimEvent::DiskChanged(node, op, time) => {
                 let text = match op {
                     DiskOp::Wipe => sentence!("disk-wiped"(), "has its disk wiped: all its data is lost"),
                     DiskOp::Backup => sentence!("disk-backed-up"(), "has its disk backed up"),
@@ -346,7 +346,7 @@ pub(crate) fn describe_change(step: &Step, name: NodeName<'_>) -> Sentence {
         Step::Set(name, seed) if &**name == SEED => {
             sentence!("seed-set"(seed = seed.to_string()), "From now on, random numbers come from the seed {seed}")
         }
-        Step::Set(option, value) | Step::SetOn(_, option, value, _) => {
+        Step::Set(option, value) | Step::SetOn(_, option, value) => {
             let (nodes, on) = match step {
                 Step::SetOn(node, ..) => (node.to_string(), format!(" on {}", name(*node))),
                 _ => ("all".to_string(), String::new()),

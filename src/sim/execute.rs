@@ -6,9 +6,7 @@
 use std::hash::Hash;
 
 use crate::panics;
-use crate::protocol::{
-    After, Answer, Durable, Effect, Effects, FullBuild, Input, Protocol, Refusal, TimerName, refusal,
-};
+use crate::protocol::{After, Answer, Durable, Effect, Effects, Input, Protocol, Refusal, TimerName, refusal};
 use crate::sim::clients::ClientAction;
 use crate::sim::cluster::Buffers;
 use crate::sim::network::SentMessage;
@@ -212,7 +210,7 @@ impl<P: Protocol> Cluster<P> {
     /// A panic ends the process of a node. The effects of its last input are lost.
     fn crash_after_panic(&mut self, id: NodeId, text: String) {
         panics::discard(self.states[id.index()].take());
-        self.emit(SimEvent::Panicked(id, text, FullBuild));
+        self.emit(SimEvent::Panicked(id, text));
         self.stop_host(id);
     }
 

@@ -9,9 +9,6 @@ use crate::rng::{Purpose, Ratio, Rng};
 use crate::sim::{Drift, LinkRules, Links, Rule, Step};
 use crate::types::{MAX_NODES, NodeId, NodeSet, Span, Spread, Time};
 
-#[doc(hidden)]
-pub use crate::compat::faults::*;
-
 /// A step and its time.
 pub type PlannedStep = (Time, Step);
 

@@ -65,6 +65,3 @@ pub use {
 };
 
 pub use crate::protocol::Refusal;
-
-#[doc(hidden)]
-pub use crate::compat::sim::*;

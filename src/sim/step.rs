@@ -24,7 +24,7 @@
 // In both cases, describe the step in `docs/scenarios/reference.md`, including its grammar, and run `cargo test`.
 
 use crate::kv::{Command, Read};
-use crate::protocol::{AdminCommand, FullBuild};
+use crate::protocol::AdminCommand;
 use crate::sim::{Drift, Links, Rule};
 use crate::types::{ClientId, MessageId, NodeId, NodeSet, Span, Spread, Text, Time};
 
@@ -100,9 +100,9 @@ pub enum Step {
     /// election.
     Spread,
     /// An operator wipes, backs up or restores a node's disk.
-    ChangeDisk(NodeId, DiskOp, FullBuild),
+    ChangeDisk(NodeId, DiskOp),
     /// An option of the protocol gets a new value, for a single node.
-    SetOn(NodeId, Text, Text, FullBuild),
+    SetOn(NodeId, Text, Text),
 }
 
 /// What an operator does with a node's disk.

@@ -23,7 +23,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use crate::kv::Command;
-use crate::protocol::{AdminCommand, FullBuild};
+use crate::protocol::AdminCommand;
 use crate::sim::{DiskOp, Links, Roles, Rule, Step};
 use crate::types::{NodeId, NodeSet, did_you_mean, read_switch, unknown_name};
 
@@ -91,7 +91,7 @@ impl Step {
             ("tell", _) => return usage("n1 transfer n3"),
             // A value can have several words, so only the form of the last word tells whether a node follows it.
             ("set", [name, value @ .., node]) if !value.is_empty() && is_node_or_role(node) => {
-                Step::SetOn(roles.node(node)?, (*name).into(), value.join(" ").into(), FullBuild)
+                Step::SetOn(roles.node(node)?, (*name).into(), value.join(" ").into())
             }
             ("set", [name, value @ ..]) if !value.is_empty() => Step::Set((*name).into(), value.join(" ").into()),
             ("set", _) => return usage("pre_vote true"),
@@ -141,7 +141,7 @@ impl Step {
             ("spread", []) => Step::Spread,
             ("align" | "spread", _) => return Err(format!("`{line}` has too many words: expected `{verb}`")),
             _ => match (DiskOp::find(verb), rest) {
-                (Some(op), [node]) => Step::ChangeDisk(roles.node(node)?, op, FullBuild),
+                (Some(op), [node]) => Step::ChangeDisk(roles.node(node)?, op),
                 (Some(_), _) => return usage("n3"),
                 _ => return Err(unknown_name(verb, "a step", FIRST_WORDS)),
             },
@@ -254,8 +254,8 @@ impl fmt::Display for Step {
             Step::Start(node) => ("start", &[node]),
             Step::AdminCommand(node, command) => ("tell", &[node, command]),
             Step::Set(name, value) => ("set", &[name, value]),
-            Step::SetOn(node, name, value, _) => ("set", &[name, value, node]),
-            Step::ChangeDisk(node, op, _) => (op.name(), &[node]),
+            Step::SetOn(node, name, value) => ("set", &[name, value, node]),
+            Step::ChangeDisk(node, op) => (op.name(), &[node]),
             Step::Crash(node) => ("crash", &[node]),
             Step::Restart(node) => ("restart", &[node]),
             Step::Pause(node) => ("pause", &[node]),

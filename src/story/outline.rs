@@ -164,10 +164,10 @@ fn kind_and_sentence(action: &ScriptAction) -> (LineKind, Option<&String>) {
         ScriptAction::Note(_) if action.point_text().is_some() => (LineKind::Point, None),
         ScriptAction::Note(text) => (LineKind::Note, Some(text)),
         ScriptAction::Ask(ask) => (LineKind::Ask, Some(&ask.text)),
-        ScriptAction::Goal(GoalLine::Goal { text, .. }, _) => (LineKind::Goal, Some(text)),
-        ScriptAction::Goal(GoalLine::Limit { .. }, _) => (LineKind::Limit, None),
-        ScriptAction::Goal(GoalLine::Hint(text), _) => (LineKind::Hint, Some(text)),
-        ScriptAction::Goal(GoalLine::Solution, _) => (LineKind::Solution, None),
+        ScriptAction::Goal(GoalLine::Goal { text, .. }) => (LineKind::Goal, Some(text)),
+        ScriptAction::Goal(GoalLine::Limit { .. }) => (LineKind::Limit, None),
+        ScriptAction::Goal(GoalLine::Hint(text)) => (LineKind::Hint, Some(text)),
+        ScriptAction::Goal(GoalLine::Solution) => (LineKind::Solution, None),
         ScriptAction::Expect(_) | ScriptAction::ExpectRefused { .. } => (LineKind::Expect, None),
         ScriptAction::Step(_)
         | ScriptAction::ByRole(_)

@@ -15,7 +15,7 @@ pub(super) fn is_readers_turn(run: &Run) -> bool {
 /// Whether the task of a script holds time still. It does if its solution takes two steps at the same instant, because
 /// a reader could not do that while the consequences of the first step play.
 pub(super) fn holds_time(script: &[Line]) -> bool {
-    let is_solution = |line: &Line| matches!(line.action, Some(ScriptAction::Goal(GoalLine::Solution, _)));
+    let is_solution = |line: &Line| matches!(line.action, Some(ScriptAction::Goal(GoalLine::Solution)));
     let mut follows_step = false;
     for line in script.iter().skip_while(|line| !is_solution(line)) {
         if line.wait.is_some() || line.action == Some(ScriptAction::Settle) {

@@ -27,9 +27,6 @@ pub(crate) use typed_value::{read_decimal, read_switch};
 #[doc(hidden)]
 pub use {ids::MAX_CLIENTS, persistent_vec::PersistentVec, sorted_map::SortedMap};
 
-#[doc(hidden)]
-pub use crate::compat::types::*;
-
 /// Immutable text for keys and values. Cloning it does not copy the text.
 pub type Text = std::sync::Arc<str>;
 

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{old_fields, plain, refuse};
+use super::{plain, refuse};
 use crate::search::ExploreOptions;
 
 #[wasm_bindgen]
@@ -19,5 +19,5 @@ extern "C" {
 /// If the protocol does not exist.
 #[wasm_bindgen]
 pub fn explore_options(protocol: &str) -> Result<JsExploreOptions, JsError> {
-    plain(&ExploreOptions::new(protocol).map_err(refuse)?).map(old_fields::with(old_fields::EXPLORE_OPTIONS))
+    plain(&ExploreOptions::new(protocol).map_err(refuse)?)
 }

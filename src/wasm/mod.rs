@@ -13,7 +13,6 @@
 
 #[cfg(feature = "bugs")]
 mod bugs;
-mod compat;
 mod convert;
 mod driver;
 mod explore_options;
@@ -22,7 +21,6 @@ mod files;
 mod history;
 mod js_types;
 mod limits;
-mod old_fields;
 mod outline;
 mod questions;
 mod scenes;
@@ -35,8 +33,6 @@ mod workers;
 
 #[cfg(feature = "bugs")]
 pub use bugs::*;
-#[doc(hidden)]
-pub use compat::*;
 pub use explore_options::*;
 pub use files::*;
 #[cfg(feature = "histories")]
@@ -170,7 +166,7 @@ impl Playground {
         set(&view, "retries", &plain(&self.run.cluster().retries())?);
         let activity = self.run.cluster().activity(&detailed.messages);
         js_sys::Object::assign(view.unchecked_ref(), &plain::<js_sys::Object>(&activity)?);
-        Ok(old_fields::with(old_fields::VIEW)(view))
+        Ok(view)
     }
 
     /// Opens a scenario at its start; `continue_seek` goes to the moment at which it opens. `entries` are the names and
@@ -183,15 +179,6 @@ impl Playground {
     /// script in `line`.
     pub fn open(entries: &JsEntries) -> Result<Playground, JsValue> {
         Playground::from_candidates(candidates(entries)?)
-    }
-
-    /// The same as `open`.
-    ///
-    /// # Errors
-    ///
-    /// As `open`.
-    pub fn open_checked(entries: &JsEntries) -> Result<Playground, JsValue> {
-        Playground::open(entries)
     }
 
     fn from_candidates(candidates: Vec<Scenario>) -> Result<Playground, JsValue> {
@@ -269,7 +256,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn options(&self) -> Result<JsOptions, JsError> {
-        plain(&self.run.cluster().options()).map(old_fields::with(old_fields::OPTIONS))
+        plain(&self.run.cluster().options())
     }
 
     /// The metrics of all nodes up to the current moment.
@@ -278,7 +265,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn metrics(&self) -> Result<JsMetrics, JsError> {
-        plain(&self.run.cluster().metrics()).map(old_fields::with(old_fields::METRICS))
+        plain(&self.run.cluster().metrics())
     }
 
     /// The guarantees that are checked after every event, and whether they hold.
@@ -292,7 +279,7 @@ impl Playground {
         for (check, object) in checks.iter().zip(objects.iter()) {
             self.add_violation_kind(&object, check.violation.as_ref())?;
         }
-        Ok(old_fields::with(old_fields::CHECKS)(objects.unchecked_into()))
+        Ok(objects.unchecked_into())
     }
 
     /// Adds `kind`, `values` and the phrases of its claims to the field `violation` of a view or a check.
@@ -365,7 +352,6 @@ impl Playground {
 
 /// Checks how far one call may advance the time.
 fn tick_span(micros: f64) -> Result<Span, JsError> {
-    // A program in `tests/released/` compares both of these messages word for word.
     let span = self::micros(micros).map_err(|_| {
         refuse(format!("`{}` is not a length of time: expected microseconds, 0 or more", text(&micros.into())))
     })?;
@@ -389,7 +375,7 @@ pub(crate) fn start() {
 /// None: the result has only plain data, which always converts to JavaScript.
 #[wasm_bindgen]
 pub fn protocols() -> Result<JsProtocols, JsError> {
-    old_fields::protocol_cards(&playground::protocols())
+    plain(&playground::protocols())
 }
 
 /// Runs a fixed workload with this many events, for `benches/`. Returns how many there were.

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{Playground, old_fields, plain, refuse};
+use super::{Playground, plain, refuse};
 use crate::scenario::{Ask, Line, Scenario, Wait};
 
 #[wasm_bindgen]
@@ -29,7 +29,7 @@ impl Playground {
     ///
     /// If the text is not a question, or names something that does not exist.
     pub fn why(&self, question: &str) -> Result<JsAnswer, JsError> {
-        plain(&self.run.cluster().explain(question).map_err(refuse)?).map(old_fields::with(old_fields::ANSWER))
+        plain(&self.run.cluster().explain(question).map_err(refuse)?)
     }
 
     /// A scenario with the settings of this run and the `script` of an experiment. It opens at its end.

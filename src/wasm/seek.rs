@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::limits::{MAX_SPAN, check_run};
-use super::{JsView, Playground, micros, old_fields, plain, plain_events, refuse, set};
+use super::{JsView, Playground, micros, plain, plain_events, refuse, set};
 use crate::scenario::SeekTarget;
 use crate::sim::Refused;
 use crate::types::Time;
@@ -126,7 +126,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn strip(&self, places: u32) -> Result<JsStrip, JsError> {
-        plain(&self.run.cluster().strip(places)).map(old_fields::with(old_fields::STRIP))
+        plain(&self.run.cluster().strip(places))
     }
 
     /// For the space-time diagram of the page; not a stable interface. The view after `from` steps of the current
@@ -163,7 +163,7 @@ impl Playground {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn branches(&self) -> Result<JsBranches, JsError> {
-        plain(&self.run.cluster().branches()).map(old_fields::with(old_fields::BRANCHES))
+        plain(&self.run.cluster().branches())
     }
 
     /// Switches to another branch, at the same time or, if it is shorter, at its end.
@@ -199,6 +199,6 @@ impl Playground {
     ///
     /// If one of the branches does not exist.
     pub fn compare(&self, left: u32, right: u32) -> Result<JsDifference, JsError> {
-        plain(&self.run.cluster().compare(left, right).map_err(refuse)?).map(old_fields::with(old_fields::DIFFERENCE))
+        plain(&self.run.cluster().compare(left, right).map_err(refuse)?)
     }
 }

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{JsView, add_node_details, old_fields, plain, refuse, set};
+use super::{JsView, add_node_details, plain, refuse, set};
 use crate::addons::tester::checker::{Record, show};
 use crate::playground::view::{NodeCard, NodeDetails};
 use crate::protocol::view::{CommitWords, Quorum};
@@ -36,7 +36,6 @@ fn plain_scene(run: &show::TestRun, scene: &show::TestScene) -> Result<JsTestSce
         for name in ["overtaken", "disconnected_clients", "rules", "refused", "retries", "repairs", "reads"] {
             set(&object, name, &js_sys::Array::new());
         }
-        old_fields::with(old_fields::VIEW)(object.unchecked_into::<JsView>());
     }
     Ok(converted)
 }

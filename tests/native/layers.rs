@@ -26,7 +26,7 @@ const LAYERS: &[&[&str]] = &[
     &["playground"],
     &["scenario"],
     &["story"],
-    &["search", "exercise", "host", "compat::json"],
+    &["search", "exercise", "host"],
     &["test_cluster"],
     &["bench"],
     // The add-ons are above the whole playground, so only the entry points can import them.
@@ -37,7 +37,7 @@ const LAYERS: &[&[&str]] = &[
     &["addons::room::apply", "addons::room::steer", "addons::server::cluster"],
     &["addons::server::offline"],
     &["wasm", "cli"],
-    &["main"],
+    &["main", "internals"],
 ];
 
 const PROTOCOLS: &[&str] = &["raft", "protocols", "protocols::multi_paxos", "protocols::single_server"];
@@ -114,9 +114,7 @@ fn wrong_imports(file: &str, source: &str) -> Vec<String> {
         layer == own || (index < own_index && !is_forbidden_protocol && !is_forbidden_io && !is_other_addon)
     };
 
-    // A module may offer its old names to users, but not use them.
-    let source: Vec<&str> = source.lines().filter(|line| !line.starts_with("pub use crate::compat::")).collect();
-    let wrong = used_paths(file, &source.join("\n")).into_iter().filter(|path| !is_allowed(path));
+    let wrong = used_paths(file, source).into_iter().filter(|path| !is_allowed(path));
     wrong.map(|path| format!("src/{file} uses {path}, which `{own}` may not know")).collect()
 }
 
@@ -177,10 +175,10 @@ fn assert_none(wrong: &[String]) {
 
 // ----------------------------------------------------------------------------------------------- checks of the sources
 
-/// Tests and the old names may use everything.
+/// Tests may use everything.
 fn layered_sources() -> Vec<(String, String)> {
     let mut sources = read_files("src", ".rs");
-    sources.retain(|(file, _)| file != "lib.rs" && !file.ends_with("tests.rs") && !file.starts_with("compat/"));
+    sources.retain(|(file, _)| file != "lib.rs" && !file.ends_with("tests.rs"));
     assert!(sources.len() > 30, "only {} files were read", sources.len());
     sources
 }
@@ -261,7 +259,6 @@ fn wrong_imports_are_found() {
         ("addons/tester/command/mod.rs", "use crate::addons::history::STEPS;"),
         ("wasm/mod.rs", "use crate::raft::Raft;"),
         ("wasm/mod.rs", "use crate::cli::main;"),
-        ("raft/log.rs", "use crate::compat::raft::Verdict;"),
     ] {
         assert_eq!(wrong_imports(file, source).len(), 1, "in {file}: {source}");
     }
@@ -275,7 +272,6 @@ fn wrong_imports_are_found() {
         ("bench.rs", "use crate::raft::Raft;"),
         ("wasm/history.rs", "use crate::addons::history::HistoryFile;"),
         ("main.rs", "use raft_playground::cli;"),
-        ("raft/mod.rs", "pub use crate::compat::raft::*;"),
     ] {
         assert_eq!(wrong_imports(file, source), Vec::<String>::new());
     }

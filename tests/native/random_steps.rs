@@ -129,9 +129,9 @@ fn is_unsafe(step: &Step) -> bool {
     match step {
         // Leases need clocks that drift only a little, and steps can change clocks a lot.
         Step::Request { read, .. } => matches!(read, Some(Read::Local | Read::Lease)),
-        Step::ChangeDisk(_, op, _) => *op != DiskOp::Backup,
-        Step::AdminCommand(_, command) => matches!(command, AdminCommand::ForceNewCluster(_)),
-        Step::Set(name, _) | Step::SetOn(_, name, ..) => {
+        Step::ChangeDisk(_, op) => *op != DiskOp::Backup,
+        Step::AdminCommand(_, command) => matches!(command, AdminCommand::ForceNewCluster),
+        Step::Set(name, _) | Step::SetOn(_, name, _) => {
             let is_safety_option = OPTIONS.iter().any(|option| option.safety && option.name == &**name);
             is_safety_option || ["reads", "drift_bound"].contains(&&**name)
         }

@@ -109,10 +109,10 @@ impl Reached {
     fn add_step(&mut self, step: &Step) {
         self.names.insert(format!("step {}", variant(step)));
         match step {
-            Step::ChangeDisk(_, op, _) => self.names.extend([format!("disk {}", variant(op))]),
+            Step::ChangeDisk(_, op) => self.names.extend([format!("disk {}", variant(op))]),
             Step::Rule(_, rule) => self.names.extend([format!("link {}", variant(rule))]),
             Step::AdminCommand(_, command) => self.names.extend([format!("command {}", variant(command))]),
-            Step::Set(name, value) | Step::SetOn(_, name, value, _) => self.add_option(name, value),
+            Step::Set(name, value) | Step::SetOn(_, name, value) => self.add_option(name, value),
             _ => {}
         }
     }

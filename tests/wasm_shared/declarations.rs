@@ -1,5 +1,5 @@
-//! What each method returns to JavaScript has exactly the fields and types that `src/wasm/wasm.d.ts` and
-//! `src/wasm/compat.d.ts` declare: numbers are numbers, and `None` is `undefined`.
+//! What each method returns to JavaScript has exactly the fields and types that `src/wasm/wasm.d.ts` declares:
+//! numbers are numbers, and `None` is `undefined`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,8 +30,7 @@ impl Declarations {
         let (mut interfaces, mut aliases) = (BTreeMap::<String, Fields>::new(), BTreeMap::new());
         let mut variants = BTreeMap::new();
         let mut current: Option<String> = None;
-        let files = [include_str!("../../src/wasm/wasm.d.ts"), include_str!("../../src/wasm/compat.d.ts")];
-        for line in files.into_iter().flat_map(str::lines).map(str::trim) {
+        for line in include_str!("../../src/wasm/wasm.d.ts").lines().map(str::trim) {
             if let Some((head, parent)) = line.split_once(" extends Partial<") {
                 let inherited = interfaces[parent.trim_end_matches("> {}")].clone();
                 let own = interfaces.get_mut(head.trim_start_matches("export interface ")).expect("a known interface");

@@ -119,14 +119,14 @@ fn sentence_of(line: &Line) -> Option<&String> {
         return None;
     }
     match line.action.as_ref()? {
-        ScriptAction::Say { text, .. } | ScriptAction::Goal(GoalLine::Goal { text, .. }, _) => Some(text),
+        ScriptAction::Say { text, .. } | ScriptAction::Goal(GoalLine::Goal { text, .. }) => Some(text),
         _ => None,
     }
 }
 
 /// The lines without the solution of a task.
 fn told_lines(scenario: &Scenario) -> &[Line] {
-    let is_solution = |line: &Line| matches!(line.action, Some(ScriptAction::Goal(GoalLine::Solution, _)));
+    let is_solution = |line: &Line| matches!(line.action, Some(ScriptAction::Goal(GoalLine::Solution)));
     scenario.script.split(is_solution).next().unwrap_or_default()
 }
 

@@ -68,9 +68,6 @@ pub(crate) use store::Store;
 #[cfg(feature = "histories")]
 pub(crate) use store_text::value_text;
 
-#[doc(hidden)]
-pub use crate::compat::linearizability::*;
-
 use crate::types::Text;
 use key_history::KeyHistory;
 use search::{SearchResult, search};

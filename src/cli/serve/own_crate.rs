@@ -16,7 +16,7 @@ use crate::host::site::Files;
 use crate::sim::Refused;
 
 const TARGET: &str = "wasm32-unknown-unknown";
-/// The script of the other packages.
+/// The script of the workers' package, which is the same here.
 const SAME_PACKAGE: &str = "export * from './raft.js';\nexport { default } from './raft.js';\n";
 
 /// Builds the crate in this folder, and again after each change.
@@ -59,14 +59,6 @@ fn bind(wasm: &Path) -> Result<Files, Box<dyn Error>> {
     let mut output = bindgen.generate_output()?;
     let script = Bytes::from(output.js().to_string());
     let wasm = Bytes::from(output.wasm_mut().emit_wasm());
-    let files = [
-        ("raft.js", script),
-        ("raft_bg.wasm", wasm.clone()),
-        ("all_protocols.js", SAME_PACKAGE.into()),
-        ("fast.js", SAME_PACKAGE.into()),
-        // The routes of release 0.1.1.
-        ("simulation.js", SAME_PACKAGE.into()),
-        ("simulation_bg.wasm", wasm),
-    ];
+    let files = [("raft.js", script), ("raft_bg.wasm", wasm), ("fast.js", SAME_PACKAGE.into())];
     Ok(files.map(|(name, content)| (name.to_string(), content)).into())
 }

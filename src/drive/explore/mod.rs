@@ -51,9 +51,6 @@ use crate::sim::{Cluster, Step};
 
 pub use bounds::Bounds;
 
-#[doc(hidden)]
-pub use crate::compat::explore::*;
-
 use bounds::SearchSpace;
 use expander::{Expander, ExpansionError, Expansions, Shared};
 use frontier::Frontier;

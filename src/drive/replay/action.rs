@@ -33,7 +33,7 @@ impl Action {
     /// The node whose disk this action wipes or restores.
     pub(crate) fn replaced_disk(&self) -> Option<NodeId> {
         match self {
-            Action::Step(Step::ChangeDisk(node, DiskOp::Wipe | DiskOp::Restore, _)) => Some(*node),
+            Action::Step(Step::ChangeDisk(node, DiskOp::Wipe | DiskOp::Restore)) => Some(*node),
             _ => None,
         }
     }

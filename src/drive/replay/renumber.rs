@@ -69,7 +69,7 @@ impl Renumber {
                 AdminCommand::Members { voters, learners: self.set(learners), stay }
             }
             AdminCommand::Campaign | AdminCommand::Forget | AdminCommand::Compact | AdminCommand::Leave => command,
-            AdminCommand::Cancel(_) | AdminCommand::ForceNewCluster(_) => command,
+            AdminCommand::Cancel | AdminCommand::ForceNewCluster => command,
         })
     }
 
@@ -86,8 +86,8 @@ impl Renumber {
             Step::Tear(id) => Step::Tear(self.node(*id)?),
             Step::Start(id) => Step::Start(self.node(*id)?),
             Step::AdminCommand(id, command) => Step::AdminCommand(self.node(*id)?, self.admin_command(*command)?),
-            Step::ChangeDisk(id, op, full) => Step::ChangeDisk(self.node(*id)?, *op, *full),
-            Step::SetOn(id, name, value, full) => Step::SetOn(self.node(*id)?, name.clone(), value.clone(), *full),
+            Step::ChangeDisk(id, op) => Step::ChangeDisk(self.node(*id)?, *op),
+            Step::SetOn(id, name, value) => Step::SetOn(self.node(*id)?, name.clone(), value.clone()),
             Step::Restart(id) => Step::Restart(self.node(*id)?),
             Step::Pause(id) => Step::Pause(self.node(*id)?),
             Step::Resume(id) => Step::Resume(self.node(*id)?),

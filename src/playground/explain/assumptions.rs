@@ -33,14 +33,14 @@ pub(crate) fn broken_assumptions(bug: Option<&str>, options: &[OptionCard], scri
     }
     for RecordedStep { when, step, .. } in script {
         broken.extend(match step {
-            Step::ChangeDisk(node, op @ (DiskOp::Wipe | DiskOp::Restore), _) => {
+            Step::ChangeDisk(node, op @ (DiskOp::Wipe | DiskOp::Restore)) => {
                 Some(Finding::DataLost { node: *node, at: when.at, wiped: *op == DiskOp::Wipe })
             }
-            Step::AdminCommand(node, AdminCommand::ForceNewCluster(_)) => {
+            Step::AdminCommand(node, AdminCommand::ForceNewCluster) => {
                 Some(Finding::ClusterForced { node: *node, at: when.at })
             }
-            Step::Set(name, value) | Step::SetOn(_, name, value, _) => unsafe_option(name, value),
-            Step::ChangeDisk(_, DiskOp::Backup, _)
+            Step::Set(name, value) | Step::SetOn(_, name, value) => unsafe_option(name, value),
+            Step::ChangeDisk(_, DiskOp::Backup)
             | Step::Until(_)
             | Step::Deliver(_)
             | Step::Drop(_)

@@ -402,7 +402,7 @@ impl StepRecord {
                 }
             }
             SimEvent::AdminCommand(node, command) => {
-                self.forces_cluster |= matches!(command, AdminCommand::ForceNewCluster(_));
+                self.forces_cluster |= matches!(command, AdminCommand::ForceNewCluster);
                 self.add_process((*node).into());
             }
             SimEvent::Panicked(node, ..) => {

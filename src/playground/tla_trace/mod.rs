@@ -408,7 +408,7 @@ fn not_in_specification(event: &StepEvent<Raft>) -> Option<String> {
         StepEvent::Sim(SimEvent::DiskChanged(node, DiskOp::Wipe | DiskOp::Restore, ..)) => {
             Some(format!("{node} loses data from its disk"))
         }
-        StepEvent::Sim(SimEvent::EnvironmentChanged(Step::Set(name, value) | Step::SetOn(_, name, value, _)))
+        StepEvent::Sim(SimEvent::EnvironmentChanged(Step::Set(name, value) | Step::SetOn(_, name, value)))
             if &**name == "async_writes" =>
         {
             Some(format!("`async_writes` becomes {value}"))

@@ -49,9 +49,6 @@ pub use {
     slots::Slots,
 };
 
-#[doc(hidden)]
-pub use crate::compat::multi_paxos::*;
-
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 

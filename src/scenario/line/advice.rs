@@ -52,7 +52,7 @@ fn several_steps(text: &str, card: &ProtocolCard) -> Option<String> {
     let is_pair = Line::short_request(rest, card).is_some_and(|request| request.before.is_empty())
         && !rest.split(' ').any(is_request_verb);
     Some(match action_of(&steps.first)? {
-        ScriptAction::Ask(_) | ScriptAction::Goal(GoalLine::Goal { .. } | GoalLine::Limit { .. }, _) => return None,
+        ScriptAction::Ask(_) | ScriptAction::Goal(GoalLine::Goal { .. } | GoalLine::Limit { .. }) => return None,
         ScriptAction::Expect(_) if is_pair => second_condition(&steps.first, rest, card)?,
         ScriptAction::Expect(_) => format!("{move_rest}, where it is carried out and checks nothing"),
         ScriptAction::ExpectRefused { .. } => {

@@ -137,7 +137,7 @@ impl GoalLine {
     /// The line, if it describes a task.
     pub(super) fn of(line: &Line) -> Option<&GoalLine> {
         match &line.action {
-            Some(ScriptAction::Goal(line, _)) => Some(line),
+            Some(ScriptAction::Goal(line)) => Some(line),
             _ => None,
         }
     }

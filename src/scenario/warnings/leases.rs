@@ -23,7 +23,7 @@ impl LeaseOptions {
             options.set(name, value);
         }
         for step in script.iter().filter_map(step_of) {
-            let (Step::Set(name, value) | Step::SetOn(_, name, value, _)) = step else { continue };
+            let (Step::Set(name, value) | Step::SetOn(_, name, value)) = step else { continue };
             match (&*name, &*value) {
                 ("reads", "lease") => options.reads_by_lease = true,
                 ("withhold_votes", "true") | ("preset", "practice") => options.withholds_votes = true,
@@ -51,7 +51,7 @@ impl LeaseOptions {
 
     pub(super) fn in_line(self, line: &Line) -> Option<String> {
         match step_of(line)? {
-            Step::Set(name, value) | Step::SetOn(_, name, value, _) if &*name == "reads" => self.in_read_mode(&value),
+            Step::Set(name, value) | Step::SetOn(_, name, value) if &*name == "reads" => self.in_read_mode(&value),
             Step::Request { read: Some(Read::Lease), .. } => self.warning("by lease"),
             _ => None,
         }

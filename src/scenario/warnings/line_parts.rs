@@ -25,7 +25,7 @@ pub(super) fn formulas_of(line: &Line) -> Vec<Formula> {
     match &line.action {
         Some(ScriptAction::Expect(condition)) => formulas.extend(Formula::of(condition)),
         Some(ScriptAction::Ask(ask)) => formulas.extend(ask.first_condition().ok().as_ref().and_then(Formula::of)),
-        Some(ScriptAction::Goal(GoalLine::Goal { conditions, .. }, _)) => {
+        Some(ScriptAction::Goal(GoalLine::Goal { conditions, .. })) => {
             for condition in conditions {
                 formulas.extend(Formula::of(condition));
             }

@@ -38,7 +38,7 @@ pub(super) fn in_line(line: &Line, context: &Context<'_>) -> Option<String> {
 
 /// The parser takes any words for an option and its value, so a misspelled one is refused just as expected.
 fn in_refused(step: Step, settings: &Settings) -> Option<String> {
-    let (Step::Set(name, value) | Step::SetOn(_, name, value, _)) = step else { return None };
+    let (Step::Set(name, value) | Step::SetOn(_, name, value)) = step else { return None };
     let refusal = playground::open(settings).ok()?.try_apply_step(Step::Set(name, value)).err()?;
     Some(format!("this step is refused at any time, so add `because {}` if you expect this: {refusal}", refusal.kind()))
 }

@@ -219,7 +219,7 @@ impl FailingRun {
 
 fn sets_unsafe_option(numbered: &NumberedAction) -> bool {
     match &numbered.action {
-        Action::Step(Step::Set(name, _) | Step::SetOn(_, name, ..)) => Settings::is_unsafe_option(name),
+        Action::Step(Step::Set(name, _) | Step::SetOn(_, name, _)) => Settings::is_unsafe_option(name),
         _ => false,
     }
 }

@@ -4,7 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::search::{Exploration, ExploreConfig};
 use crate::wasm::convert::entries;
-use crate::wasm::{JsEntries, old_fields, plain, refuse, scenario};
+use crate::wasm::{JsEntries, plain, refuse, scenario};
 
 #[wasm_bindgen]
 extern "C" {
@@ -36,7 +36,7 @@ impl Explorer {
     pub fn new(entries_of_file: &JsEntries, js_config: JsExploreConfig) -> Result<Explorer, JsValue> {
         let mut config = ExploreConfig::default();
         for (name, value) in entries(&js_config)? {
-            config.set(old_fields::explore_setting(&name), &value).map_err(refuse)?;
+            config.set(&name, &value).map_err(refuse)?;
         }
         let inner = Exploration::new(&scenario(entries_of_file)?, &config).map_err(refuse)?;
         Ok(Explorer { inner })
@@ -63,7 +63,7 @@ impl Explorer {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn status(&self) -> Result<JsExploreStatus, JsError> {
-        plain(&self.inner.status()).map(old_fields::with(old_fields::EXPLORE_STATUS))
+        plain(&self.inner.status())
     }
 
     /// What the checks have left out in any state so far.

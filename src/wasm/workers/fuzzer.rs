@@ -4,7 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::search::{self, SwarmConfig};
 use crate::types::Span;
-use crate::wasm::{JsSettings, micros, old_fields, plain, refuse, settings};
+use crate::wasm::{JsSettings, micros, plain, refuse, settings};
 
 #[wasm_bindgen]
 extern "C" {
@@ -76,6 +76,6 @@ impl Fuzzer {
     ///
     /// None: the result has only plain data, which always converts to JavaScript.
     pub fn status(&self) -> Result<JsFuzzerStatus, JsError> {
-        plain(&self.inner.status()).map(old_fields::with(old_fields::FUZZER_STATUS))
+        plain(&self.inner.status())
     }
 }

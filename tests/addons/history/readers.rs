@@ -1,7 +1,7 @@
 //! What must hold for any text that `check` reads. `fuzz/parsers.rs` has a target for each reader with these seeds.
 
 use raft_playground::check::linearizability::Judgement;
-use raft_playground::history::HistoryFile;
+use raft_playground::internals::history::HistoryFile;
 
 /// The first inputs of a fuzz target; none if it is not the target of a reader of histories.
 pub(crate) fn seeds(target: &str) -> Option<Vec<String>> {

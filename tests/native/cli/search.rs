@@ -100,8 +100,7 @@ fn explore_searches_all_states_or_writes_a_scenario_that_breaks_an_invariant() {
     assert_contains(&stdout(&output), &["election-safety is broken after"]);
     assert_eq!(run(&["run", &file]).status.code(), Some(0), "the file expects the violation");
 
-    // `--property` is the old name of `--invariant`.
-    let refused = run_with_status(2, &["explore", &file, "--property", "election-safety"]);
+    let refused = run_with_status(2, &["explore", &file, "--invariant", "election-safety"]);
     assert_contains(&stderr(&refused), &["is already violated at this point: explore from an earlier one"]);
     run_with_status(2, &[&SMALL_SEARCH[..], &["--may", "jump n1"]].concat());
 }

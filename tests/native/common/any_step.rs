@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use raft_playground::kv::{Command, Read};
-use raft_playground::protocol::{AdminCommand, FullBuild};
+use raft_playground::protocol::AdminCommand;
 use raft_playground::raft::OPTIONS;
 use raft_playground::rng::Ratio;
 use raft_playground::sim::{DiskOp, Drift, Links, Rule, Step};
@@ -109,8 +109,8 @@ pub(crate) fn admin_commands(
         Just(AdminCommand::Forget),
         Just(AdminCommand::Compact),
         Just(AdminCommand::Leave),
-        Just(AdminCommand::Cancel(FullBuild)),
-        Just(AdminCommand::ForceNewCluster(FullBuild)),
+        Just(AdminCommand::Cancel),
+        Just(AdminCommand::ForceNewCluster),
         nodes.clone().prop_map(AdminCommand::Transfer),
         nodes.clone().prop_map(AdminCommand::Add),
         nodes.clone().prop_map(AdminCommand::Learn),
@@ -162,9 +162,9 @@ pub(crate) fn any_step() -> impl Strategy<Value = Step> {
             .prop_map(|(id, command)| Step::AdminCommand(id, command)),
         nodes().prop_map(Step::Start),
         nodes().prop_map(Step::Tear),
-        (nodes(), disk_op).prop_map(|(id, op)| Step::ChangeDisk(id, op, FullBuild)),
+        (nodes(), disk_op).prop_map(|(id, op)| Step::ChangeDisk(id, op)),
         (option, value, proptest::option::of(nodes())).prop_map(|(name, value, node)| match node {
-            Some(node) => Step::SetOn(node, name.into(), value.into(), FullBuild),
+            Some(node) => Step::SetOn(node, name.into(), value.into()),
             None => Step::Set(name.into(), value.into()),
         }),
     ];

@@ -1,12 +1,12 @@
 //! Repairs after the loss of a majority: `cancel` a membership change, or `force-new-cluster`.
 
-use raft_playground::protocol::{AdminCommand, FullBuild};
+use raft_playground::protocol::AdminCommand;
 use raft_playground::types::NodeId;
 
 use crate::raft_rules::support::*;
 
-const CANCEL: AdminCommand = AdminCommand::Cancel(FullBuild);
-const FORCE: AdminCommand = AdminCommand::ForceNewCluster(FullBuild);
+const CANCEL: AdminCommand = AdminCommand::Cancel;
+const FORCE: AdminCommand = AdminCommand::ForceNewCluster;
 
 #[test]
 fn a_cancelled_joint_change_needs_only_the_old_members() {

@@ -7,7 +7,6 @@ use std::time::{Duration, Instant};
 
 use crate::addons::history::{Checked, FORMAT, FittingInitial, HistoryFile, MAX_MEGABYTES, Refusal, STEPS};
 use crate::check::linearizability::{Judgement, KeyStatus, Limit, Refutation, Resource, Store, Verdicts};
-use crate::compat::json::with_former_fields;
 use crate::host::file_kind::FileKind;
 use crate::host::memory::MB;
 use crate::host::{input, output};
@@ -120,7 +119,7 @@ impl Check {
         let judgement = &verdicts.judgement;
         let verdict = in_one_line(&file.verdict_text(judgement, self.steps));
         if self.json {
-            println!("{}", with_former_fields(to_json(&file, &verdicts, limit)));
+            println!("{}", to_json(&file, &verdicts, limit));
         } else {
             match judgement {
                 Judgement::Linearizable { .. } => println!("{verdict}"),

@@ -2,7 +2,7 @@
 
 use super::Fault;
 use crate::drive::fault_run::FaultRun;
-use crate::protocol::{AdminCommand, FullBuild, Protocol};
+use crate::protocol::{AdminCommand, Protocol};
 use crate::sim::{DiskOp, Step};
 use crate::types::{NodeId, NodeSet, Span};
 
@@ -27,7 +27,7 @@ impl<P: Protocol> Fault<'_, P> {
         let voters = self.voters_of(leader)?;
         let outsider = self.draws.pick(NodeSet::first(self.cluster().count()).minus(voters).iter());
         let command = match outsider {
-            _ if self.draws.one_in(6) => AdminCommand::Cancel(FullBuild),
+            _ if self.draws.one_in(6) => AdminCommand::Cancel,
             // Most faults need several voters, so the cluster must not dwindle.
             Some(node) if !self.draws.one_in(4) => AdminCommand::Add(node),
             _ => AdminCommand::Remove(self.draws.pick(voters.iter())?),
@@ -44,7 +44,7 @@ impl<P: Protocol> Fault<'_, P> {
         }
         let node = self.any_node();
         if self.draws.one_in(4) {
-            return self.take(Step::ChangeDisk(node, DiskOp::Backup, FullBuild));
+            return self.take(Step::ChangeDisk(node, DiskOp::Backup));
         }
         self.take(Step::AdminCommand(leader, AdminCommand::Remove(node)))?;
         self.watched = Some(node);
@@ -56,7 +56,7 @@ impl<P: Protocol> Fault<'_, P> {
         // While it catches up, a node that once was the only voter would find itself so again, and elect itself.
         if P::is_forgotten(self.cluster().states(), node) && !self.run.aimed.sole_voters.contains(node) {
             let restores = self.cluster().host(node).disk.backup().is_some() && self.draws.one_in(2);
-            self.take(Step::ChangeDisk(node, if restores { DiskOp::Restore } else { DiskOp::Wipe }, FullBuild));
+            self.take(Step::ChangeDisk(node, if restores { DiskOp::Restore } else { DiskOp::Wipe }));
         }
         self.take(Step::Restart(node));
         self.take(Step::AdminCommand(self.leader()?, AdminCommand::Add(node)))?;

@@ -2,7 +2,7 @@
 
 use super::Fault;
 use crate::kv::{Command, Read};
-use crate::protocol::{FullBuild, Protocol, TimerName};
+use crate::protocol::{Protocol, TimerName};
 use crate::sim::{Drift, Links, MessageOp, Rule, Step};
 use crate::types::{ClientId, NodeId, Span, Text};
 
@@ -105,7 +105,7 @@ impl<P: Protocol> Fault<'_, P> {
             return None;
         }
         let node = self.any_node();
-        self.take(Step::SetOn(node, name.into(), value.into(), FullBuild))
+        self.take(Step::SetOn(node, name.into(), value.into()))
     }
 
     /// Makes the leader's clock as slow as it may be, and all others as fast.

@@ -6,7 +6,7 @@
 use super::cluster::ExperimentCluster;
 use crate::playground::timeline::RecordedStep;
 use crate::playground::view::OptionCard;
-use crate::protocol::{FullBuild, NO_BUG};
+use crate::protocol::NO_BUG;
 use crate::sim::{Drift, LinkRules, Links, Rule, Step};
 use crate::types::{NodeId, Process, Span, Spread};
 
@@ -179,7 +179,7 @@ impl<'a> ConditionCollector<'a, '_> {
     /// Adds that an option has `value` instead of `normal`: on one node, or on all if `node` is `None`.
     fn add_option(&mut self, node: Option<NodeId>, name: &str, value: &str, normal: &str) {
         let set = |value: &str| match node {
-            Some(node) => Step::SetOn(node, name.into(), value.into(), FullBuild),
+            Some(node) => Step::SetOn(node, name.into(), value.into()),
             None => Step::Set(name.into(), value.into()),
         };
         // The step may spell the value in another way, such as `1000ms` for `1s`.

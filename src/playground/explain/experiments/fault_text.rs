@@ -65,7 +65,7 @@ impl FaultText<'_> {
                 "setting"(option = option.to_string(), value = value.to_string()),
                 "The cluster has `{option} = {value}`."
             ),
-            Step::SetOn(node, option, value, _) => claim!(
+            Step::SetOn(node, option, value) => claim!(
                 "setting"(option = option.to_string(), value = value.to_string(), node),
                 "{node} has `{option} = {value}`."
             ),
@@ -75,7 +75,7 @@ impl FaultText<'_> {
                 drift.told()
             ),
             Step::Cut(_) | Step::Isolate(_) | Step::Partition(_) | Step::Rule(..) | Step::Disk(..) => return None,
-            Step::ChangeDisk(node, op, _) => {
+            Step::ChangeDisk(node, op) => {
                 let action = if *op == DiskOp::Wipe { "wipe" } else { "restore" };
                 claim!("step-taken"(step, action, node), "The step `{step}` is taken.")
             }
@@ -166,10 +166,10 @@ impl FaultText<'_> {
             },
             Step::Set(option, bug) if &**option == BUG => format!("the injected bug `{bug}`"),
             Step::Set(option, value) => format!("the setting `{option} = {value}`"),
-            Step::SetOn(node, option, value, _) => format!("the setting `{option} = {value}` on {}", name(node)),
+            Step::SetOn(node, option, value) => format!("the setting `{option} = {value}` on {}", name(node)),
             Step::Timeout(node, _) => format!("{}'s forced timeout", name(node)),
             Step::Request { client, read: Some(read), .. } => format!("{client}'s read `by {read}`"),
-            Step::ChangeDisk(node, DiskOp::Wipe, _) => format!("{}'s wiped disk", name(node)),
+            Step::ChangeDisk(node, DiskOp::Wipe) => format!("{}'s wiped disk", name(node)),
             Step::ChangeDisk(node, ..) => format!("the restore of {}'s disk from a backup", name(node)),
             Step::Drop(id) => format!("the dropped {}", message(id)),
             Step::Duplicate(id) => format!("the duplicated {}", message(id)),

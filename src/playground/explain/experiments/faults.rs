@@ -175,12 +175,12 @@ impl Normal<'_> {
         Some(match step {
             Step::Set(name, value) if &**name == BUG && &**value != NO_BUG => FaultClass::BrokenAssumption,
             Step::Set(name, value) => self.class_of_option(name, value)?,
-            Step::SetOn(_, name, value, _) => match self.class_of_option(name, value)? {
+            Step::SetOn(_, name, value) => match self.class_of_option(name, value)? {
                 FaultClass::BrokenAssumption => FaultClass::BrokenAssumption,
                 _ => FaultClass::NodeOption,
             },
-            Step::ChangeDisk(_, DiskOp::Wipe | DiskOp::Restore, _)
-            | Step::AdminCommand(_, AdminCommand::ForceNewCluster(_)) => FaultClass::BrokenAssumption,
+            Step::ChangeDisk(_, DiskOp::Wipe | DiskOp::Restore)
+            | Step::AdminCommand(_, AdminCommand::ForceNewCluster) => FaultClass::BrokenAssumption,
             Step::Drift(_, drift) if self.drift_bound.is_some_and(|bound| drift.exceeds(bound)) => {
                 FaultClass::BrokenAssumption
             }
@@ -207,7 +207,7 @@ impl Normal<'_> {
             | Step::Start(_)
             | Step::Traffic(_)
             | Step::Request { read: None, .. }
-            | Step::ChangeDisk(_, DiskOp::Backup, _) => return None,
+            | Step::ChangeDisk(_, DiskOp::Backup) => return None,
         })
     }
 
