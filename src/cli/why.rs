@@ -145,10 +145,10 @@ fn run_with_schedule(mut cluster: Playground, claim: &Claim) -> Result<Scenario,
 }
 
 /// The answer for people.
-fn text(Explained { answer, details_from, compat_from, .. }: &Explained) -> String {
+fn text(Explained { answer, details_from, .. }: &Explained) -> String {
     let section = |section: &str| if section.is_empty() { String::new() } else { format!("  ({section})") };
     let mut text = format!("{}, at {}:\n\n", answer.question, answer.moment);
-    for (index, reason) in answer.reasons[..*compat_from].iter().enumerate() {
+    for (index, reason) in answer.reasons.iter().enumerate() {
         if index == *details_from {
             text += "\nDetails:\n\n";
         }

@@ -85,13 +85,6 @@ impl History for Explanations<'_> {
         &self.broken_assumptions
     }
 
-    fn latest_of_impossible_terms(&self) -> Option<u64> {
-        if self.broken_assumptions != [Finding::ImpossibleStart] {
-            return None;
-        }
-        super::impossible_states::latest_of_impossible_terms(&self.cluster.settings)
-    }
-
     fn claims_after(&self, steps: u64, topic: Topic<'_>) -> Option<Claims> {
         let past = self.cluster.timeline.branch_copy_at(self.cluster.current_branch(), steps).ok()?;
         Some(past.present().explain_source().claims(topic))
@@ -129,13 +122,13 @@ impl Playground {
         self.explanations()?.answer(asked)
     }
 
-    /// The answer of [`Playground::explain`] without its claims, and without the reasons that are only for programs.
+    /// The answer of [`Playground::explain`] without its claims.
     ///
     /// # Errors
     ///
     /// If the question names a node, client, request or message that does not exist.
     pub fn why(&self, question: &Question) -> Result<Answer, Refused> {
-        Ok(self.explanations()?.answer(Asked::About(*question))?.into_displayed())
+        Ok(self.explanations()?.answer(Asked::About(*question))?.answer)
     }
 
     /// Prepares for several questions about this moment.

@@ -65,12 +65,6 @@ pub(crate) fn impossible_terms(settings: &Settings) -> Option<(NodeId, String)> 
     settings::impossible_terms(&given_nodes(settings)).map(as_warning)
 }
 
-/// The latest term of any given entry, if the terms are the only thing about the given state that is impossible.
-pub(super) fn latest_of_impossible_terms(settings: &Settings) -> Option<u64> {
-    let only_problem = impossible_terms(settings)?;
-    (impossible_states(settings) == [only_problem]).then(|| settings::latest_entry_term(&given_nodes(settings)))
-}
-
 /// For each rule that the given state breaks, the node to look at and the reason.
 pub(crate) fn impossible_states(settings: &Settings) -> Vec<(NodeId, String)> {
     let nodes = given_nodes(settings);

@@ -17,8 +17,6 @@ pub enum Mechanism {
     StaleHeartbeats,
     /// Why a node that was removed starts elections.
     RemovedNode,
-    /// What an election does that a person has asked for.
-    RequestedElection,
     /// When a leader steps down by itself.
     CheckQuorum,
     /// How a leader hands over.
@@ -29,10 +27,6 @@ pub enum Mechanism {
     TransferHold,
     /// Why a leader that has been replaced goes on.
     StaleLeader,
-    /// How timeouts must relate to the network and the disks.
-    Timing,
-    /// What prevents split votes.
-    RandomTimeouts,
     /// What a commit needs.
     Commit,
     /// What the commit of an entry of an earlier epoch needs.

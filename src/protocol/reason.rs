@@ -74,14 +74,8 @@ pub enum Topic<'a> {
     Busy(NodeId),
     /// What follows if this node has lost data.
     LostData(NodeId),
-    /// No longer asked: an answer compares the nodes that a leader reaches with its quorums.
-    Quorum(NodeId),
-    /// Which timeouts do not suit the network and the disks, for the fastest node. No other node is asked for any more.
-    Timing(Delays<'a>, Option<NodeId>),
-    /// No longer asked: an answer tries its advice in a copy of the cluster.
-    RemovedNode,
-    /// No longer asked, for the same reason.
-    ReturningNode,
+    /// Which timeouts do not suit the network and the disks, for the fastest node.
+    Timing(Delays<'a>),
     /// Whether this slot is decided although no process knows it.
     Chosen(u64),
     /// Why a request can be carried out twice.
@@ -189,11 +183,6 @@ pub(crate) enum Point {
 
     // Whether the timeouts suit the network and the disks.
     ElectionDuration,
-    /// The duration of an election, if that is safely below the timeout. Only programs are told this.
-    ElectionInTime {
-        total: Spread,
-        timeout: Spread,
-    },
     TimeoutTooShort,
     TimeoutTight,
     TimeoutsTooSimilar,

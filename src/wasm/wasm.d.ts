@@ -433,10 +433,6 @@ export interface Explained {
   claims: Array<AnswerClaim>;
   /** The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism. */
   details_from: number;
-  /** The index of the first claim that is only for programs, or else the number of claims. From here on, the claims
-   * are true but not needed: they keep the kinds that earlier releases had in this answer. To display an answer,
-   * stop here. This index is never less than `details_from`. */
-  compat_from: number;
   /** What the answer is about. */
   subject: AnswerSubject;
   /** The question as a text. */

@@ -19,12 +19,6 @@ pub(crate) struct DocumentedKind {
     values: Vec<&'static str>,
 }
 
-/// Kinds that answers no longer have, with their values. They stay documented, since programs may know them. The other
-/// retired kinds are declared in `why/compat/`.
-type Retired = &'static [(&'static str, &'static [&'static str])];
-
-const RETIRED_CLAIMS: Retired = &[("not-started", &["nodes"])];
-
 /// The kind and the names of the values in `"kind"(a, b = f(c, d)), "template"`.
 fn declaration(text: &str) -> Option<(&str, Vec<&str>)> {
     let (kind, rest) = text.trim_start().strip_prefix('"')?.split_once("\"(")?;
@@ -46,7 +40,6 @@ fn declared_kinds(macro_call: &str) -> BTreeMap<&'static str, Kinds> {
     let mut groups: BTreeMap<_, Kinds> = BTreeMap::new();
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| file != "protocol/sentence.rs") {
         let origin = match file.split('/').next() {
-            _ if file.starts_with("playground/explain/compat/") => "Retired",
             Some("raft") => "Raft",
             Some("protocols") if file.starts_with("protocols/multi_paxos") => "Multi-Paxos",
             Some("protocols") => "Other protocols'",
@@ -85,22 +78,10 @@ fn list_item((kind, values): (&String, &BTreeSet<String>)) -> String {
 
 #[test]
 fn the_documented_kinds_are_those_of_the_source_and_none_is_lost() {
-    for (section, macro_call, retired) in [
-        ("events", "sentence!(", &[][..]),
-        ("reasons", "reason!(", &[]),
-        ("refusals", "refusal!(", &[]),
-        ("claims", "claim!(", RETIRED_CLAIMS),
-    ] {
-        let mut groups = declared_kinds(macro_call);
-        for (kind, names) in retired {
-            let names = names.iter().map(ToString::to_string).collect();
-            groups.entry("Retired").or_default().insert(kind.to_string(), names);
-        }
-        for kind in groups.get("Retired").into_iter().flat_map(Kinds::keys) {
-            let is_reused = groups.iter().any(|(origin, kinds)| *origin != "Retired" && kinds.contains_key(kind));
-            assert!(!is_reused, "programs may know `{kind}` with another meaning");
-        }
-
+    for (section, macro_call) in
+        [("events", "sentence!("), ("reasons", "reason!("), ("refusals", "refusal!("), ("claims", "claim!(")]
+    {
+        let groups = declared_kinds(macro_call);
         for DocumentedKind { kind, values, .. } in documented_kinds(section) {
             let declared: Vec<_> = groups.values().filter_map(|kinds| kinds.get(kind)).collect();
             assert!(!declared.is_empty(), "programs rely on the kind `{kind}`");

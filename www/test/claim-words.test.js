@@ -19,7 +19,7 @@ const WITHOUT_OWN_MESSAGE = `event note no-violation bug-injected crashes drift-
   step-taken timeout-forced cause-replayed schedules-agree`.split(/\s+/);
 
 test('every kind of claim has a message that can be translated', () => {
-  const [lists] = readFileSync('docs/kinds.md', 'utf8').split('<!-- generated: claims -->')[1].split('### Retired');
+  const [, lists] = readFileSync('docs/kinds.md', 'utf8').split('<!-- generated: claims -->');
   const kinds = new Set([...lists.matchAll(/^- `([\w-]+)`/gm)].map(([, kind]) => kind));
   const messages = ['claims', 'experiments'].flatMap(readTemplate);
   const offered = new Set(messages.map(({ key }) => key.split('.')[0]));

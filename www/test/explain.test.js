@@ -10,20 +10,6 @@ import { wasm } from './packages.js';
 
 const createSession = () => new Session(wasm, { seed: 1 });
 
-test('the page leaves out the claims that are only for programs', () => {
-  const session = createSession();
-  session.apply('timeout n1');
-  const kindsOf = ({ claims }) => claims.map(({ kind }) => kind);
-  const forPrograms = session.query((core) => core.why('changes'));
-  assert.ok(kindsOf(forPrograms).includes('timeout-sufficient'));
-
-  const shown = explain(session, 'changes');
-  assert.deepEqual(kindsOf(shown), kindsOf(forPrograms).slice(0, forPrograms.compat_from));
-  assert.ok(!kindsOf(shown).includes('timeout-sufficient'));
-  assert.equal(shown.reasons.length, shown.claims.length);
-  session.close();
-});
-
 test('an explanation is about the current moment', () => {
   const session = createSession();
   assert.equal(explain(session, 'leader').chain.length, 0);

@@ -6,8 +6,8 @@ import { findDeclarations, scanSentences } from '../../tools/translations/rust-s
 
 const found = scanSentences();
 
-/** The manual lists these, although the source declares no such claim and no such values. */
-const ONLY_DOCUMENTED = new Set(['not-started', 'not-started nodes', 'writes-merged value', 'write-missing write']);
+/** The manual lists these, although the source declares no such values. */
+const ONLY_DOCUMENTED = new Set(['writes-merged value', 'write-missing write']);
 
 test('the scanner finds the kinds and values that docs/kinds.md lists', () => {
   const manual = readFileSync(new URL('../../docs/kinds.md', import.meta.url), 'utf8');

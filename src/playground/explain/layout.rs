@@ -21,8 +21,6 @@ pub(super) struct Layout {
     pub claims: Vec<Claim>,
     /// The index of the first claim that is a detail.
     pub details_from: usize,
-    /// The findings that these claims are made from.
-    pub shown: Vec<Finding>,
 }
 
 /// Turns a diagnosis and the results of its experiments into claims, in the order in which they are displayed. A
@@ -69,7 +67,7 @@ pub(super) fn arrange(run: &Run<'_>, diagnosis: &Diagnosis, results: &Results, p
         claims.append(&mut bug_claims);
     }
     claims.extend_from_slice(&results.details);
-    Layout { claims, details_from, shown: [account.opening.clone(), mechanism, details].concat() }
+    Layout { claims, details_from }
 }
 
 /// What follows the opening of an account: as many leading facts as fit, then what has happened, then general rules.

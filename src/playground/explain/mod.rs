@@ -3,8 +3,7 @@
 //! A [`Question`] is a line of text: `leader`, `entry 5`, `refusal n3`, `client c1`. The answer consists of [`Claim`]s,
 //! each with a kind and values, and its sentences are made from them. They come from the protocol, from the recorded
 //! events, and from the state of machines and links. The first claim states the answer's [`Subject`]. If that is a
-//! problem, experiments find its causes. The `CausalPast` lists the events that led to it. The claims from
-//! [`Explained::compat_from`] on are only for programs, and are not meant to be displayed.
+//! problem, experiments find its causes. The `CausalPast` lists the events that led to it.
 //!
 //! An answer promises no progress. It says "never" only while the assumptions of the protocol hold, and "can" only with
 //! a schedule that shows it. `tests/native/why/oracle/` checks every kind of claim in runs with random faults.
@@ -32,8 +31,6 @@
 // 3. `layout.rs` puts the account, the causes and the remaining facts in order, and leaves out what `overlap.rs` finds
 //    redundant.
 // 4. For each finding that remains, it has `wording/` make a `Claim` with its sentence.
-//
-// `compat/` then appends the claims that earlier releases gave programs. They are never displayed.
 //
 // A run does not store its past. `Playground::explanations` replays the last steps and makes a `Record` of them.
 // Whether an entry can still be overwritten is not deduced from the logs, since stale leaders and messages in flight
@@ -84,14 +81,11 @@
 // needs a protocol's own state belongs to that protocol, such as `src/raft/show/why/`. The diagnosis asks for it with a
 // `Topic`, and places it by its `Point`; both are in `src/protocol/reason.rs`.
 //
-// Programs match on kinds, so don't take a claim out of an answer. `compat/` keeps those that are no longer shown.
-//
 // docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 
 mod assumptions;
 mod causal_past;
 mod claim;
-mod compat;
 mod diagnosis;
 mod experiments;
 mod finding;
@@ -175,23 +169,11 @@ pub struct Explained {
     pub claims: Vec<Claim>,
     /// The index of the first claim that is a detail. Those before it state the subject, its causes and its mechanism.
     pub details_from: usize,
-    /// The index of the first claim that is only for programs, or else the number of claims. From here on, the claims
-    /// are true but not needed: they keep the kinds that earlier releases had in this answer. To display an answer,
-    /// stop here. This index is never less than `details_from`.
-    pub compat_from: usize,
     /// What the answer is about.
     pub subject: Subject,
     /// The sentences, and the events that led to this moment.
     #[serde(flatten)]
     pub answer: Answer,
-}
-
-impl Explained {
-    /// The answer for people, without the reasons that are only for programs.
-    pub(crate) fn into_displayed(mut self) -> Answer {
-        self.answer.reasons.truncate(self.compat_from);
-        self.answer
-    }
 }
 
 /// Whether a node would win an election now.
@@ -227,7 +209,7 @@ pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
 /// If the question names a node, client, request or message that does not exist.
 #[doc(hidden)]
 pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> Result<Answer, String> {
-    Ok(explain((run, record), None, None, Asked::About(*question))?.into_displayed())
+    Ok(explain((run, record), None, None, Asked::About(*question))?.answer)
 }
 
 /// Answers a question about the moment at which `record` ends.
@@ -250,9 +232,7 @@ pub(crate) fn explain(
     let faults: Vec<StepIndex> = results.steps().filter_map(|number| record.index_of_step(number)).collect();
     let past = record.causal_past(&[subject_step, &faults, others].concat(), &|process| run.name(process));
 
-    let Layout { mut claims, details_from, shown } = layout::arrange(&run, &diagnosis, &results, &past);
-    let compat_from = claims.len();
-    claims.extend(compat::claims(&run, asked, &diagnosis, &results, &shown));
+    let Layout { claims, details_from } = layout::arrange(&run, &diagnosis, &results, &past);
 
     let subject = account.situation.subject(account.began);
     let answer = Answer {
@@ -261,5 +241,5 @@ pub(crate) fn explain(
         reasons: claims.iter().map(Claim::reason).collect(),
         past,
     };
-    Ok(Explained { claims, details_from, compat_from, subject, answer })
+    Ok(Explained { claims, details_from, subject, answer })
 }

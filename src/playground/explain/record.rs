@@ -26,18 +26,6 @@ pub(crate) struct ElectionEvent {
     pub is_imposed: bool,
     /// For a win: the nodes whose votes it had counted, if the protocol shows them.
     pub supporters: NodeSet,
-    /// The other node that led the latest epoch at this moment, if one did.
-    pub other_leader: Option<OtherLeader>,
-}
-
-/// The leader of the latest epoch, at the moment when another node started an election.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct OtherLeader {
-    pub id: NodeId,
-    pub epoch: u64,
-    pub voters: NodeSet,
-    /// Whether its link to that node was cut.
-    pub is_link_cut: bool,
 }
 
 impl ElectionEvent {
@@ -226,19 +214,8 @@ impl Record {
                 predecessor: if is_takeover { self.latest_leader } else { None },
                 is_imposed,
                 supporters: if is_win { counted.with(deciding) } else { NodeSet::EMPTY },
-                other_leader: self.other_leader(node),
             });
         }
-    }
-
-    /// The leader of the latest epoch, if it still leads and is not the `challenger`, which is starting an election.
-    fn other_leader(&self, challenger: NodeId) -> Option<OtherLeader> {
-        let id = self.latest_leader.filter(|id| *id != challenger)?;
-        let leader =
-            self.nodes.get(id.index()).filter(|node| node.leads && node.election.epoch == self.latest_led_epoch)?;
-        let is_own_link = |link: &&LinkSummary| link.from == id.into() && link.to == challenger.into();
-        let is_link_cut = self.links.iter().find(is_own_link).is_some_and(|link| link.is_cut);
-        Some(OtherLeader { id, epoch: self.latest_led_epoch, voters: leader.voters, is_link_cut })
     }
 
     /// Stores the links after a step, and returns those that got worse.

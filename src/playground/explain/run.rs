@@ -28,9 +28,6 @@ pub(crate) trait History {
     /// See [`broken_assumptions`](super::broken_assumptions).
     fn broken_assumptions(&self) -> &[Finding];
 
-    /// The latest term of any given entry, if the only broken assumption is that such a term can be won a second time.
-    fn latest_of_impossible_terms(&self) -> Option<u64>;
-
     /// The cluster after so many steps, with its logs from a slot on.
     fn view_after(&self, steps: u64, from_slot: Option<u64>) -> Option<Rc<DetailedView>>;
 

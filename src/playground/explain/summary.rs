@@ -13,7 +13,6 @@ pub(super) struct NodeSummary {
     pub matched: Vec<u64>,
     pub committed: u64,
     pub leads: bool,
-    pub voters: NodeSet,
 }
 
 /// Everything about a node that an election can change, and whether it runs at all.
@@ -46,7 +45,6 @@ impl NodeSummary {
             matched: node.peers.iter().map(|peer| peer.matched).collect(),
             committed: node.committed,
             leads: node.mark == RoleMark::Crown,
-            voters: node.quorums.iter().copied().fold(NodeSet::EMPTY, NodeSet::or),
         }
     }
 

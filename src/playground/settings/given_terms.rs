@@ -76,7 +76,7 @@ impl Environment {
     }
 }
 
-pub(crate) fn latest_entry_term(states: &[Node]) -> u64 {
+fn latest_entry_term(states: &[Node]) -> u64 {
     states.iter().map(|(_, state)| state.log_end().0).max().unwrap_or(0)
 }
 

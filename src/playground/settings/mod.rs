@@ -12,7 +12,7 @@ pub use environment::Environment;
 pub(crate) use given::MAX_TERM;
 #[cfg(any(target_arch = "wasm32", feature = "cli"))]
 pub(crate) use given_terms::InferredTerms;
-pub(super) use given_terms::{impossible_terms, latest_entry_term};
+pub(super) use given_terms::impossible_terms;
 
 use std::borrow::Cow;
 use std::fmt;

@@ -103,7 +103,7 @@ fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         Mechanism::Timeout => {
             ("Paxos Made Simple §2.4", "A process that does not lead tries a higher ballot when its timer runs out.")
         }
-        Mechanism::LaterEpoch | Mechanism::RequestedElection => {
+        Mechanism::LaterEpoch => {
             (SYNOD, "Acceptors that have promised a higher ballot reject the proposals of the earlier leader.")
         }
         Mechanism::Commit => (SYNOD, "A command is chosen only once a majority of the acceptors has accepted it."),

@@ -12,7 +12,7 @@ mod oracle;
 mod transcripts;
 
 use raft_playground::playground::Playground;
-use raft_playground::playground::explain::{Answer, Claim, Explained};
+use raft_playground::playground::explain::{Answer, Claim};
 use raft_playground::playground::view::View;
 
 use crate::common::clusters::{fixed_scenario, play, play_script, shipped_scenario};
@@ -43,20 +43,13 @@ fn run_script(settings: &str, script: &str) -> Playground {
     play_script(&format!("num_clients=1 {settings}"), script)
 }
 
-/// An answer without the claims that are only for programs.
-fn displayed(mut explained: Explained) -> Explained {
-    explained.claims.truncate(explained.compat_from);
-    explained.answer.reasons.truncate(explained.compat_from);
-    explained
-}
-
 fn ask(run: &Playground, question: &str) -> Answer {
-    displayed(run.explain(question).unwrap_or_else(|why| panic!("{question}: {why}"))).answer
+    run.explain(question).unwrap_or_else(|why| panic!("{question}: {why}")).answer
 }
 
 /// The first claim of a kind in an answer.
 fn claim(run: &Playground, question: &str, kind: &str) -> Option<Claim> {
-    displayed(run.explain(question).expect("an answer")).claims.into_iter().find(|claim| claim.kind == kind)
+    run.explain(question).expect("an answer").claims.into_iter().find(|claim| claim.kind == kind)
 }
 
 /// The sentences of an answer, one per line, each with its section.

@@ -3,7 +3,7 @@
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Claim;
 
-use super::{displayed, shipped_run};
+use super::shipped_run;
 use crate::common::clusters::{advance, apply_all, cluster, play_script};
 
 const THREE: &str = "num_nodes=3";
@@ -11,7 +11,7 @@ const THREE: &str = "num_nodes=3";
 /// The claims without experiments, at the end of a script whose lines are separated by `;`.
 fn facts(settings: &str, script: &str, question: &str) -> Vec<Claim> {
     let run = play_script(&format!("num_clients=2 {settings}"), script);
-    displayed(run.explanations().expect("a run repeats").facts(question).expect("an answer")).claims
+    run.explanations().expect("a run repeats").facts(question).expect("an answer").claims
 }
 
 /// The answer must begin with a claim of the kind `first`, and state no rule for a mechanism.
@@ -25,7 +25,7 @@ fn assert_has_no_rule(settings: &str, script: &str, question: &str, first: &str)
 #[test]
 fn the_first_election_of_a_run_is_no_trouble() {
     let run = play_script(THREE, "timeout n1\nat 500ms");
-    let claims = displayed(run.explanations().expect("a run repeats").facts("changes").expect("an answer")).claims;
+    let claims = run.explanations().expect("a run repeats").facts("changes").expect("an answer").claims;
     let kinds: Vec<&str> = claims.iter().map(|claim| claim.kind).collect();
     assert_eq!(kinds, ["leads", "elections-counted"]);
 }
@@ -93,7 +93,7 @@ fn a_committed_entry_that_has_been_replaced_is_not_called_overwritable() {
 fn timing_that_explains_no_trouble_is_among_the_details() {
     let details_of = |run: &Playground| -> Vec<&str> {
         let answer = run.explain("changes").expect("an answer");
-        answer.claims[answer.details_from..answer.compat_from].iter().map(|claim| claim.kind).collect()
+        answer.claims[answer.details_from..].iter().map(|claim| claim.kind).collect()
     };
     assert!(!details_of(&shipped_run("leader_crash")).contains(&"election-duration"));
 

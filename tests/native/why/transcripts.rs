@@ -149,10 +149,10 @@ impl Transcript {
 
 /// An answer as `raft-playground why` prints it. Starting the CLI instead would compute each answer twice, because only
 /// its JSON has the subject.
-fn printed(Explained { answer, details_from, compat_from, .. }: &Explained) -> String {
+fn printed(Explained { answer, details_from, .. }: &Explained) -> String {
     let cited = |section: &str| if section.is_empty() { String::new() } else { format!("  ({section})") };
     let mut text = format!("{}, at {}:\n\n", answer.question, answer.moment);
-    for (index, reason) in answer.reasons[..*compat_from].iter().enumerate() {
+    for (index, reason) in answer.reasons.iter().enumerate() {
         if index == *details_from {
             text += "\nDetails:\n\n";
         }

@@ -280,9 +280,9 @@ function mechanismMessages([protocol, [file, anchor]]) {
  * @param {Kind} kind
  */
 function hasMessage(name, { sources }) {
-  const isOnlyIn = (/** @type {string} */ directory) => sources.every((file) => file.includes(directory));
-  // Only programs get the claims in compat/, and experiments.mjs extracts those about experiments.
-  return !WITHOUT_MESSAGE.includes(name) && !isOnlyIn('/explain/compat/') && !isOnlyIn('/explain/experiments/');
+  // experiments.mjs extracts the claims about experiments.
+  const isAboutExperiment = sources.every((file) => file.includes('/explain/experiments/'));
+  return !WITHOUT_MESSAGE.includes(name) && !isAboutExperiment;
 }
 
 /**

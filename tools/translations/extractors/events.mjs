@@ -14,8 +14,6 @@ const UNTRANSLATED = [
   'refusal.unknown-option',
 ];
 
-/** No answer has these reasons any longer. */
-const RETIRED_SOURCE = 'src/playground/explain/compat/';
 const RESULT_SOURCE = 'src/playground/explain/experiments/';
 
 const NOTES = {
@@ -83,6 +81,5 @@ export function extract() {
     ...[...reason].map((declared) => messageOf('reason', declared)),
     ...[...refusal].map((declared) => messageOf('refusal', declared)),
   ];
-  const isRetired = (/** @type {Message} */ { sources }) => sources?.every((path) => path.startsWith(RETIRED_SOURCE));
-  return messages.filter((message) => !UNTRANSLATED.includes(`${message.key}`) && !isRetired(message));
+  return messages.filter((message) => !UNTRANSLATED.includes(`${message.key}`));
 }

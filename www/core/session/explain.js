@@ -20,7 +20,7 @@ export const queryError = (session, tag) =>
   new Error(session.isTravelling ? sessionTexts(tag).busy : errorMessage(session.lastError));
 
 /**
- * The answer as the page shows it, without the claims that are only for programs.
+ * The answer to a question, with the moment at which it was asked.
  *
  * @param {import('./session.js').Session} session
  * @param {string} question for example `leader`, `node n1` or `entry n1 3`
@@ -33,10 +33,5 @@ export function explain(session, question, tag = 'en') {
   const answer = session.query((core) => core.why(question));
   if (!answer) throw queryError(session, tag);
   const { timeline, steps, now } = session.view;
-  return {
-    ...answer,
-    claims: answer.claims.slice(0, answer.compat_from),
-    reasons: answer.reasons.slice(0, answer.compat_from),
-    origin: { script: session.script(), branch: timeline.branch, steps, at: now },
-  };
+  return { ...answer, origin: { script: session.script(), branch: timeline.branch, steps, at: now } };
 }

@@ -339,14 +339,3 @@ fn repair_steps(faults: &[Fault]) -> Vec<String> {
 fn quoted(steps: &[String]) -> String {
     listed(steps.iter().map(|step| format!("`{step}`")))
 }
-
-/// In how many schedules a remedy helps.
-pub(super) fn remedy_agreement_sentence(Advice { remedy, evidence }: &Advice) -> Sentence {
-    let Evidence { agreed, failing, .. } = *evidence;
-    let steps: Vec<String> = remedy.steps().iter().map(|added| added.step.to_string()).collect();
-    claim!(
-        "schedules-agree"(steps = steps.join(", "), omitted = false, agreed, failing, schedules = SCHEDULES),
-        "With {}, {why}; that makes the difference in {agreed} of {schedules} schedules.",
-        quoted(&steps)
-    )
-}

@@ -1,7 +1,7 @@
 //! What counts as a good outcome of an experiment.
 
 use crate::playground::explain::request_log::LoggedRequest;
-use crate::playground::explain::subject::{EntryName, RequestName};
+use crate::playground::explain::subject::EntryName;
 use crate::types::{ClientId, NodeId, Span, Time};
 
 /// A good state counts only if it lasts this long. One lucky moment is no cure.
@@ -127,21 +127,4 @@ pub(super) enum Success {
     },
     Answered(LoggedRequest),
     Unbroken,
-}
-
-/// What a copy that ran on from the present has not reached.
-#[derive(Clone, Copy)]
-pub(crate) enum UnmetGoal {
-    StableLeader,
-    CatchingUp { node: NodeId, slot: u64 },
-    Answer { request: RequestName, must_succeed: bool },
-    NewWrite(RequestName),
-}
-
-/// In `failing` schedules, which is most of them, an unchanged copy has missed a goal for so long.
-#[derive(Clone, Copy)]
-pub(crate) struct LastingProblem {
-    pub goal: UnmetGoal,
-    pub failing: u64,
-    pub within: Span,
 }

@@ -10,7 +10,7 @@ use super::advice::{Advice, Remedy, helpful_options};
 use super::budget::Budget;
 use super::designer::Designer;
 use super::faults::{Fault, FaultClass, Normal, undoing};
-use super::goal::{Goal, LastingProblem, TrialOutcome};
+use super::goal::{Goal, TrialOutcome};
 use super::plan::Design;
 use super::runner::{Runner, SCHEDULES, is_majority};
 use super::search::{Suspects, TestedCause, find_combination, find_suspects, select_causes};
@@ -76,8 +76,8 @@ impl Conclusions {
 pub(super) enum Prognosis {
     /// The problem passes by itself in so many schedules, such as in this one.
     Passes { agreed: u64, example: Box<TrialRun> },
-    /// It lasts in most schedules. Only some goals can be described as a [`LastingProblem`].
-    Lasts(Option<LastingProblem>),
+    /// It lasts in most schedules.
+    Lasts,
 }
 
 /// The experiments of one answer.
@@ -121,7 +121,7 @@ impl<'a> Inquiry<'a> {
         conclusions.causes = select_causes(conclusions.causes);
 
         // An option that would have prevented a lasting problem need not end it, so it is no advice for one.
-        let lasts = matches!(conclusions.prognosis, Some(Prognosis::Lasts(_)));
+        let lasts = matches!(conclusions.prognosis, Some(Prognosis::Lasts));
         let has_own_advice = conclusions.tried > 0 && !conclusions.advice.is_empty();
         if !lasts && !has_own_advice {
             conclusions.advice = past.advice;
@@ -202,7 +202,7 @@ impl<'a> Inquiry<'a> {
         let mut causes = Suspects { faults: in_force.iter().collect(), are_in_minimal_set: false }.test(forward);
         causes.retain(|cause| !cause.is_doubtful());
 
-        let prognosis = Some(Prognosis::Lasts(forward.lasting_problem()));
+        let prognosis = Some(Prognosis::Lasts);
         let mut conclusions = Conclusions { tried: in_force.len(), prognosis, ..Conclusions::default() };
         let has_sure_repair = |cause: &TestedCause| !cause.is_doubtful() && !cause.evidence.is_replay;
         for (round, start) in self.designer.replay_starts().into_iter().enumerate() {

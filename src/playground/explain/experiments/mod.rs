@@ -44,9 +44,7 @@ mod trial;
 mod watch;
 
 pub(crate) use cluster::ExperimentCluster;
-pub(super) use goal::{LastingProblem, UnmetGoal};
 pub(super) use report::Results;
-pub(super) use runner::SCHEDULES;
 
 use super::claim::Claim;
 use super::diagnosis::Account;

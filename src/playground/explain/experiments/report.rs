@@ -1,21 +1,20 @@
 //! Turns the conclusions of the experiments into claims, and says how important each one is.
 //!
-//! A claim is a sentence of an answer with its values. The main claims come right after the answer's opening, details
-//! come last, and the other agreements, which count the schedules that confirm a result, go only to programs.
+//! A claim is a sentence of an answer with its values. The main claims come right after the answer's opening, and
+//! details come last.
 
 use super::Original;
 use super::advice::{Advice, Remedy};
 use super::budget::BUDGET;
 use super::cause_text::{
     NamedFaults, Place, advice_sentence, agreement_sentence, causes_sentence, further_cause_sentence,
-    remedy_agreement_sentence,
 };
 use super::fault_text::{FaultText, describes};
 use super::faults::Fault;
-use super::goal::{LastingProblem, TrialOutcome};
+use super::goal::TrialOutcome;
 use super::inquiry::{Conclusions, Prognosis};
 use super::result_text::describe_success;
-use super::runner::{Evidence, SCHEDULES};
+use super::runner::SCHEDULES;
 use super::search::TestedCause;
 use super::trial::TrialRun;
 use crate::kv::outcome_text;
@@ -36,10 +35,6 @@ pub(crate) struct Results {
     /// It ends the main part if there is room.
     pub advice: Option<Claim>,
     pub details: Vec<Claim>,
-    /// In how many schedules each change helps, where `details` does not say. Only programs get these.
-    pub other_agreements: Vec<Claim>,
-    /// For the claim `persists`, which only programs get.
-    pub lasting_problem: Option<LastingProblem>,
     /// The faults that the main claims name.
     causes: Vec<Fault>,
 }
@@ -82,8 +77,6 @@ impl Report<'_> {
         let Conclusions { causes, advice, prognosis, .. } = conclusions;
         self.add_causes(conclusions);
         for (index, advice) in advice.iter().enumerate() {
-            let agreement = self.agreement_claim(remedy_agreement_sentence(advice), &advice.evidence);
-            self.results.other_agreements.extend(agreement);
             let is_first = index == 0;
             let is_option = matches!(advice.remedy, Remedy::Option { .. });
             if is_first && causes.is_empty() {
@@ -101,10 +94,8 @@ impl Report<'_> {
         if causes.is_empty() {
             self.add_no_cause(conclusions);
         }
-        match prognosis {
-            Some(Prognosis::Passes { agreed, example }) => self.add_passing(*agreed, example),
-            Some(Prognosis::Lasts(problem)) => self.results.lasting_problem = *problem,
-            None => {}
+        if let Some(Prognosis::Passes { agreed, example }) = prognosis {
+            self.add_passing(*agreed, example);
         }
     }
 
@@ -129,21 +120,18 @@ impl Report<'_> {
         for (index, cause) in further.iter().enumerate() {
             let sentence = further_cause_sentence(cause, Place::of(index + 1, causes.len()));
             self.results.details.extend(self.cause_claim(conclusions, cause, sentence));
-            self.results.other_agreements.extend(self.agreement_claim(agreement_sentence(cause), &cause.evidence));
         }
     }
 
-    /// Adds the claim that counts the schedules which confirm the first cause.
-    ///
-    /// If the experiment went on from the present and all schedules agree, the main claim has already told its result,
-    /// so only programs get this one. Otherwise it becomes a detail of the answer.
+    /// Adds the detail that counts the schedules which confirm the first cause. If the experiment went on from the
+    /// present and all schedules agree, the main claim has already told its result, so there is nothing to add.
     fn add_agreement_of_first(&mut self, first: &TestedCause) {
-        let agreement = self.agreement_claim(agreement_sentence(first), &first.evidence);
-        let some_schedules_disagree = first.evidence.agreed < SCHEDULES;
-        if first.evidence.is_replay || some_schedules_disagree {
-            self.results.details.extend(agreement);
-        } else {
-            self.results.other_agreements.extend(agreement);
+        let evidence = &first.evidence;
+        let some_schedules_disagree = evidence.agreed < SCHEDULES;
+        if (evidence.is_replay || some_schedules_disagree)
+            && let Some(result) = describe_success(&evidence.example, evidence.is_replay, self.run)
+        {
+            self.results.details.push(self.write(&agreement_sentence(first).because(result)));
         }
     }
 
@@ -153,7 +141,7 @@ impl Report<'_> {
         let only_sustains = |fault: &Fault| conclusions.only_sustains(fault, self.began);
         let (sustaining, origins): (Vec<&Fault>, Vec<&Fault>) =
             conclusions.named_faults().into_iter().partition(|fault| only_sustains(fault));
-        let lasts = matches!(conclusions.prognosis, Some(Prognosis::Lasts(_)));
+        let lasts = matches!(conclusions.prognosis, Some(Prognosis::Lasts));
         let recurs = matches!(self.situation, Situation::Takeover { .. });
         // "It happened again" cannot open an answer.
         let may_start_with_sustaining = lasts || !recurs;
@@ -169,11 +157,6 @@ impl Report<'_> {
             delays_commit: matches!(self.situation, Situation::Uncommitted(_)),
             has_alternative: has_further_repair || !first.alternatives.is_empty(),
         }
-    }
-
-    fn agreement_claim(&self, sentence: Sentence, evidence: &Evidence) -> Option<Claim> {
-        let result = describe_success(&evidence.example, evidence.is_replay, self.run)?;
-        Some(self.write(&sentence.because(result)))
     }
 
     /// Says that some experiments were cut short: as a detail if one has succeeded, and else as the only main claim.
@@ -247,7 +230,7 @@ impl Report<'_> {
     /// Says that no cause was found: as a main claim if the problem lasts and nothing helps, and else as a detail.
     fn add_no_cause(&mut self, Conclusions { advice, tried, examined_since, prognosis, .. }: &Conclusions) {
         let tried = *tried as u64;
-        let is_lasting = matches!(prognosis, Some(Prognosis::Lasts(_)));
+        let is_lasting = matches!(prognosis, Some(Prognosis::Lasts));
         // Without any fault, a delay such as the first election is nothing unusual, and a remedy speaks for itself.
         let is_unexplained = is_lasting && advice.is_empty();
         if tried == 0 && !is_unexplained {

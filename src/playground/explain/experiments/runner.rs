@@ -8,14 +8,13 @@
 use super::Original;
 use super::budget::Budget;
 use super::cluster::ExperimentCluster;
-use super::goal::{LastingProblem, UnmetGoal};
 use super::plan::{Change, Design, PlannedStep, make_plan};
 use super::trial::{Reseed, TrialRun};
 use crate::playground::timeline::RecordedStep;
 use crate::types::Time;
 
 /// How many schedules an experiment has. The first is that of the run, and the others go on with another seed.
-pub(crate) const SCHEDULES: u64 = 5;
+pub(super) const SCHEDULES: u64 = 5;
 
 /// Whether so many schedules are more than half of them.
 pub(super) fn is_majority(schedules: u64) -> bool {
@@ -118,14 +117,6 @@ impl<'a> Runner<'a> {
     /// How many controls end badly.
     pub(super) fn failing(&self) -> u64 {
         self.controls.iter().filter(|control| control.success().is_none()).count() as u64
-    }
-
-    /// The goal that most controls miss, if they do and an answer can name it.
-    pub(super) fn lasting_problem(&self) -> Option<LastingProblem> {
-        let unmet: Vec<UnmetGoal> = self.controls.iter().filter_map(TrialRun::unmet_goal).collect();
-        let failing = unmet.len() as u64;
-        let TrialRun { start, deadline, .. } = *self.baseline();
-        is_majority(failing).then(|| LastingProblem { goal: unmet[0], failing, within: deadline.since(start) })
     }
 
     /// The first control: the run's own schedule without a change.

@@ -6,7 +6,7 @@
 
 use super::budget::{Budget, OutOfSteps};
 use super::cluster::ExperimentCluster;
-use super::goal::{Goal, Leadership, Success, TrialOutcome, UnmetGoal};
+use super::goal::{Goal, Success, TrialOutcome};
 use super::plan::{AddedStep, Change, Design, PlannedStep};
 use super::swap::Swap;
 use super::watch::Watch;
@@ -94,19 +94,6 @@ impl TrialRun {
 
     pub(super) fn moment(&self) -> Moment {
         Moment { at: self.copy.now(), steps: Some(self.copy.steps()) }
-    }
-
-    /// The goal that the copy has missed. `None` if it has reached its goal, or if [`UnmetGoal`] has no name for it.
-    pub(super) fn unmet_goal(&self) -> Option<UnmetGoal> {
-        if self.success().is_some() {
-            return None;
-        }
-        match (self.goal, &self.watch) {
-            (Goal::Leadership(Leadership::Settles), _) => Some(UnmetGoal::StableLeader),
-            (Goal::CatchesUp { node, slot, .. }, _) => Some(UnmetGoal::CatchingUp { node, slot }),
-            (_, Watch::Request(watch)) => watch.unmet_goal(),
-            _ => None,
-        }
     }
 
     pub(super) fn success(&self) -> Option<&Success> {

@@ -13,8 +13,7 @@ const MAX_SLOW_MESSAGES: usize = 4;
 
 /// What the protocol says about timeouts that do not suit its round trips and disk writes.
 pub(crate) fn find_timing_problems(run: &Run<'_>) -> Facts {
-    let mut timing = Facts::from(run.source.claims(Topic::Timing(&|from, to| run.source.delays(from, to), None)));
-    timing.list.retain(|fact| !matches!(fact, Finding::Stated(Point::ElectionInTime { .. }, _)));
+    let mut timing = Facts::from(run.source.claims(Topic::Timing(&|from, to| run.source.delays(from, to))));
     // A slow clock can give a candidate the time that it needs.
     let mut drifts = run.view.nodes.iter().filter_map(|card| card.drift.as_ref());
     let has_slow_clock = drifts.any(|drift| drift.starts_with('-'));

@@ -43,19 +43,19 @@ pub(super) fn diagnose(run: &Run<'_>) -> Diagnosis {
 }
 
 /// The last elections that followed each other closely.
-pub(crate) fn last_election_series<'a>(run: &Run<'a>) -> &'a [ElectionEvent] {
+fn last_election_series<'a>(run: &Run<'a>) -> &'a [ElectionEvent] {
     let elections = &run.record.election_events;
     let stable_period = run.stable_period();
     let gap = elections.windows(2).rposition(|pair| pair[1].at.since(pair[0].at) > stable_period);
     &elections[gap.map_or(0, |before| before + 1)..]
 }
 
-pub(crate) fn has_ended(run: &Run<'_>, series: &[ElectionEvent]) -> bool {
+fn has_ended(run: &Run<'_>, series: &[ElectionEvent]) -> bool {
     series.last().is_some_and(|last| run.view.now.since(last.at) > run.stable_period())
 }
 
 /// Notes how many elections a series had and, unless it is over, what may keep it going.
-pub(crate) fn note_election_series(run: &Run<'_>, facts: &mut Facts, series: &[ElectionEvent]) {
+fn note_election_series(run: &Run<'_>, facts: &mut Facts, series: &[ElectionEvent]) {
     let (Some(first), Some(last)) = (series.first(), series.last()) else {
         facts.add(Finding::NoElections { since: None });
         cite::note_unrecorded(run, facts);

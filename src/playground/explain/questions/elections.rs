@@ -134,7 +134,7 @@ fn open_with_electability(
 }
 
 /// The nodes that ever try to lead.
-pub(crate) fn candidates(run: &Run<'_>) -> NodeSet {
+fn candidates(run: &Run<'_>) -> NodeSet {
     run.source.claims(Topic::Candidates).electable.nonempty().unwrap_or(run.all_nodes())
 }
 

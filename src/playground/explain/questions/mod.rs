@@ -14,10 +14,7 @@ mod refusal;
 mod request;
 mod violation;
 
-pub(super) use changes::{has_ended, last_election_series, note_election_series};
-pub(super) use elections::{Prospect, candidates, try_candidacy};
-pub(super) use entry::search_for_overwrite;
-pub(super) use request::{explain_failed_attempt, notable_wait};
+pub(super) use elections::{Prospect, try_candidacy};
 
 use super::diagnosis::Diagnosis;
 use super::experiments::Original;

@@ -154,7 +154,7 @@ fn account_for_stalled_commit(run: &Run<'_>, facts: &Facts, leader: &NodeCard) -
 }
 
 /// The finding that a leader has not committed its next entry, with the nodes whose disks it is waiting for.
-pub(crate) fn describe_stalled_commit(run: &Run<'_>, leader: &NodeCard) -> Finding {
+fn describe_stalled_commit(run: &Run<'_>, leader: &NodeCard) -> Finding {
     // The slot can be waiting for a disk, including that of the leader.
     let needed = progress::claims_on_next_commit(run, leader).waiting_for.with(leader.id);
     let writing = run.nodes_where(&|card| card.is_writing()).and(needed);

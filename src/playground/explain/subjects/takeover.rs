@@ -24,7 +24,7 @@ pub(crate) fn keeps_happening(run: &Run<'_>, takeovers: &[&ElectionEvent]) -> bo
 }
 
 /// The finding that sums up these takeovers. `None` if there are none.
-pub(crate) fn headline(takeovers: &[&ElectionEvent]) -> Option<Finding> {
+fn headline(takeovers: &[&ElectionEvent]) -> Option<Finding> {
     let since = takeovers.first()?.at;
     let ElectionEvent { node, predecessor, at, .. } = **takeovers.last()?;
     Some(Finding::Takeovers { count: takeovers.len() as u64, since, node, before: predecessor?, at })

@@ -8,7 +8,6 @@ mod references;
 mod sentences;
 
 pub(super) use elections::supposed_refusal;
-pub(super) use phrases::times;
 
 use super::claim::Claim;
 use super::finding::{Finding, Minority};

@@ -38,7 +38,7 @@ pub(in crate::raft) fn claims(state: &State<'_>, topic: Topic<'_>) -> Claims {
         Topic::HeldRequest(client, seq) => requests::held(state, (client, seq), out),
         Topic::Busy(node) => requests::busy(state, node, out),
         Topic::LostData(node) => entries::lost_data(state, node, out),
-        Topic::Timing(delays, _) => timing::explain(state, delays, out),
+        Topic::Timing(delays) => timing::explain(state, delays, out),
         Topic::Rule(Mechanism::KeepsLead) if config.check_quorum => {
             return self::claims(state, Topic::Rule(Mechanism::CheckQuorum));
         }

@@ -131,17 +131,6 @@ pub(super) fn rule_for(mechanism: Mechanism) -> Option<StatedRule> {
         ),
         // These are not particular to Raft.
         Mechanism::Retry | Mechanism::Repetition | Mechanism::OwnCopies => return None,
-        // Only programs are told these, by `why/compat/`.
-        Mechanism::RequestedElection => {
-            ("Raft §5.1", "Every election begins a later term, and a leader that learns of one steps down.")
-        }
-        Mechanism::Timing => (
-            "Raft §5.6",
-            "For a steady leader, messages and disk writes must take much less time than the election timeout.",
-        ),
-        Mechanism::RandomTimeouts => {
-            ("Raft §5.2", "Raft relies on differing election timeouts to keep candidates from splitting the votes.")
-        }
     };
     Some(StatedRule::new(section, text))
 }

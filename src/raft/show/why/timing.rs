@@ -42,8 +42,8 @@ fn sum(a: Spread, b: Spread) -> Spread {
     Spread { min: Span(a.min.0 + b.min.0), max: Span(a.max.0 + b.max.0) }
 }
 
-/// Says how long an election takes for the node that can win fastest, and then adds each timeout that does not suit the
-/// network and the disks.
+/// Names each timeout that does not suit the network and the disks. If an election may time out, it first says how long
+/// one takes for the node that can win fastest.
 pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, out: &mut Claims) {
     let candidates = running(state).filter(|raft| raft.may_campaign());
     let deciding_votes = candidates.filter_map(|raft| deciding_vote(state, raft, delays));
@@ -62,8 +62,9 @@ pub(super) fn explain(state: &State<'_>, delays: Delays<'_>, out: &mut Claims) {
     let fastest_request = vote.candidate_write.min.0 + vote.request.min.0;
     let timeouts_are_too_similar = timeout.max.0 - timeout.min.0 < fastest_request;
 
-    let point = if election_may_time_out { Point::ElectionDuration } else { Point::ElectionInTime { total, timeout } };
-    add_duration(&vote, point, out);
+    if election_may_time_out {
+        add_duration(&vote, out);
+    }
     // Growing timeouts may still become long enough.
     let election_always_times_out = total.min > timeout.max && !state.config.growing_timeouts;
     if election_always_times_out {
@@ -119,7 +120,7 @@ fn deciding_vote(state: &State<'_>, raft: &Raft, delays: Delays<'_>) -> Option<V
 }
 
 /// Says how long an election takes that `vote` decides, and what the time is spent on.
-fn add_duration(vote: &VoteTiming, point: Point, out: &mut Claims) {
+fn add_duration(vote: &VoteTiming, out: &mut Claims) {
     let VoteTiming { candidate: node, voter, candidate_write: own_write, voter_write, .. } = *vote;
     let total = vote.total();
     let round_trip = vote.round_trip();
@@ -136,5 +137,5 @@ fn add_duration(vote: &VoteTiming, point: Point, out: &mut Claims) {
              {round_trip} for the round trip to {voter}, and {voter_write} for {voter} to write its vote to disk."
         )
     };
-    out.state(point, TIMING, claim);
+    out.state(Point::ElectionDuration, TIMING, claim);
 }

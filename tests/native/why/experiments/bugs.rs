@@ -6,7 +6,6 @@ use raft_playground::scenario::Scenario;
 use super::judge::{Baseline, flaws, report};
 use crate::common::clusters::{protocols, start};
 use crate::common::sources::read_files;
-use crate::why::displayed;
 
 /// What each bug does in its run in `src/host/bug_runs/`.
 const ACTS: &str = "
@@ -72,7 +71,7 @@ fn the_main_part_says_what_each_bug_is_and_which_node_did_it() {
             "liveness" => "leader",
             _ => "violation",
         };
-        let answer = displayed(run.explain(question).expect("an answer"));
+        let answer = run.explain(question).expect("an answer");
         let act = ACTS.lines().find_map(|line| line.trim().strip_prefix(bug.name)?.strip_prefix(": ")).expect(bug.name);
         let says = |words: &str| answer.claims[..answer.details_from].iter().any(|it| it.text.contains(words));
 
@@ -88,7 +87,7 @@ fn the_main_part_says_what_each_bug_is_and_which_node_did_it() {
 fn an_answer_says_which_node_forgot_its_vote_when_several_restarted_at_once() {
     let script = "timeout n1; timeout n3; deliver n1->n2; crash n2; crash n1; resume; at 1s";
     let run = super::end_of("bug=forget_vote", script);
-    let answer = displayed(run.explain("violation").expect("an answer"));
+    let answer = run.explain("violation").expect("an answer");
     let found = flaws(&Baseline::of(&run, None), "violation", &answer);
     let is_told =
         answer.claims.iter().any(|claim| claim.text == "At 0ms, n1 and n2 restarted without their vote for n1.");

@@ -3,10 +3,9 @@
 use raft_playground::playground::explain::{Claim, Experiment, Explained};
 use raft_playground::types::{Span, Time};
 
-use super::judge::{Baseline, Check, all_flaws, check_schedules, flaws, report};
+use super::judge::{Baseline, Check, check_schedules, flaws, report};
 use super::trace::{Pace, Trace};
 use crate::common::settings::settings;
-use crate::why::displayed;
 
 /// A run, a question and its answer.
 struct Specimen {
@@ -28,7 +27,7 @@ impl Specimen {
             }
         }
         let baseline = Baseline::of(&trace.run, Some(&typed));
-        let answer = displayed(trace.run.explain(question).expect("an answer"));
+        let answer = trace.run.explain(question).expect("an answer");
         let found = flaws(&baseline, question, &answer);
         assert!(found.is_empty(), "{}", report(question, &answer, &found));
         Specimen { baseline, question, answer }
@@ -160,22 +159,6 @@ fn the_judge_rejects_a_bad_outcome_that_the_run_does_not_have() {
     let mut election = Specimen::new("", "0 timeout n1; 3000 timeout n2; 3400", "changes");
     experiment(&mut election.answer).shared_steps = 0;
     healthy.assert_rejected(Check::BadOutcome, |answer| answer.claims.push(cause(&mut election.answer).clone()));
-}
-
-#[test]
-fn the_judge_rejects_a_problem_that_does_not_persist() {
-    let healthy = Specimen::new("", "0 timeout n1; 1000", "leader");
-    for (script, question) in [
-        ("crash n1; crash n2; at 1s", "leader"),
-        ("timeout n1; at 300ms crash n2; crash n3; at 1s", "leader"),
-        ("timeout n1; at 300ms crash n3; put c1 a 1; at 1s", "node n3"),
-    ] {
-        let lasting = super::end_of("", script).explain(question).expect("an answer");
-        let mut forged = healthy.answer.clone();
-        forged.claims.push(lasting.claims.into_iter().find(|claim| claim.kind == "persists").expect(script));
-        let found = all_flaws(&healthy.baseline, healthy.question, &forged);
-        assert!(found.iter().any(|flaw| flaw.check == Check::BadOutcome), "{script}");
-    }
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::judge::{Baseline, all_flaws, kinds_in, report};
+use super::judge::{Baseline, flaws, kinds_in, report};
 use crate::common::sources::read_files;
 use crate::why::transcripts::Transcript;
 
@@ -17,7 +17,7 @@ fn no_answer_about_known_causes_has_a_flaw_and_every_kind_of_claim_occurs() {
             let question = asked.text();
             let answer = run.explain(question).expect(question);
             seen.extend(kinds_in(&answer));
-            let flaws = all_flaws(&Baseline::of(&run, None), question, &answer);
+            let flaws = flaws(&Baseline::of(&run, None), question, &answer);
             if !flaws.is_empty() {
                 wrong.push(format!("{}: {}", transcript.path, report(question, &answer, &flaws)));
             }
@@ -25,8 +25,7 @@ fn no_answer_about_known_causes_has_a_flaw_and_every_kind_of_claim_occurs() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 
-    let for_programs = read_files("src/playground/explain/compat", "persists.rs");
-    for (file, source) in read_files("src/playground/explain/experiments", ".rs").into_iter().chain(for_programs) {
+    for (file, source) in read_files("src/playground/explain/experiments", ".rs") {
         let calls = source.split("claim!(").skip(1).chain(source.split("reason!(").skip(1));
         for kind in calls.filter_map(|rest| rest.trim_start().strip_prefix('"')?.split('"').next()) {
             assert!(seen.contains(kind), "{file}: no answer had `{kind}`");

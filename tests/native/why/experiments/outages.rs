@@ -1,7 +1,7 @@
 //! An answer names every fault behind a lost majority, even after the outage has ended, and none that did not matter.
 
 use super::end_of;
-use super::judge::{Baseline, all_flaws, report};
+use super::judge::{Baseline, flaws, report};
 
 /// Both the late answer to c1 and the new leader have these causes.
 const BOTH: &[&str] = &["client c1", "leader"];
@@ -68,7 +68,7 @@ fn an_answer_names_exactly_the_faults_that_have_cost_the_majority() {
             let faults = experiments.flat_map(|experiment| experiment.faults.iter().chain(&experiment.other_faults));
             let mut named = Vec::from_iter(faults.filter_map(|fault| Some(fault.values.get("step")?.to_string())));
             named.sort();
-            let flaws = all_flaws(&baseline, question, &answer);
+            let flaws = flaws(&baseline, question, &answer);
             if named.join(", ") != *causes || !flaws.is_empty() {
                 wrong.push(format!("{script}\nnames {named:?}: {}", report(question, &answer, &flaws)));
             }

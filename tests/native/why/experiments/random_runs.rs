@@ -8,7 +8,7 @@ use raft_playground::sim::faults;
 use raft_playground::types::{Span, Time};
 use rayon::prelude::*;
 
-use super::judge::{Baseline, Check, all_flaws, kinds_in, report};
+use super::judge::{Baseline, Check, flaws, kinds_in, report};
 use super::patterns::{Cast, FIRST_LEADER, Line, TypedStep, expand, number_from_env, scenario_file, size_pattern};
 use super::trace::{Pace, Trace};
 use crate::common::clusters::protocols;
@@ -127,7 +127,7 @@ fn examine(protocol: &str, seed: u64) -> Findings {
     for question in drawn.questions(&mut random) {
         let answer = explanations.explain(&question).expect(&question);
         findings.kinds.extend(kinds_in(&answer));
-        let flaws = all_flaws(&baseline, &question, &answer);
+        let flaws = flaws(&baseline, &question, &answer);
         if !flaws.is_empty() {
             let file = scenario_file(run, &drawn.typed);
             findings.failed.extend(flaws.iter().map(|flaw| flaw.check));

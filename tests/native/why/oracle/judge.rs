@@ -15,7 +15,6 @@ use raft_playground::types::{MessageId, NodeId, NodeSet, Process};
 
 use super::forgeries::Forgeries;
 use super::history::{Election, History, Promise, slot_of, text_of};
-use super::retired;
 use super::states::epoch_text;
 
 /// One of these must be in the answer about a request that waits.
@@ -95,7 +94,11 @@ impl<'a> Judge<'a> {
 
     /// What is wrong with the answer, each with the kind of its claim.
     pub(super) fn faults(&mut self, forgeries: &mut Forgeries) -> Vec<(&'static str, String)> {
-        let mut faults = self.faults_in(&self.answer.claims, forgeries);
+        let Explained { claims, details_from, answer, .. } = self.answer;
+        if claims.len() != answer.reasons.len() || *details_from > claims.len() {
+            return vec![("", "its claims, its sentences and `details_from` do not line up".to_string())];
+        }
+        let mut faults = self.faults_of_claims(forgeries);
         let has = |kinds: &[&str]| self.answer.claims.iter().any(|claim| kinds.contains(&claim.kind));
         if has(&["waiting"]) && !has(CAUSES) {
             faults.push(("waiting", "the request waits without a cause".to_string()));
@@ -104,22 +107,9 @@ impl<'a> Judge<'a> {
         faults
     }
 
-    /// What is wrong with the claims that are only for programs. They must be true, but may repeat the others.
-    pub(super) fn compat_faults(&mut self, forgeries: &mut Forgeries) -> Vec<(&'static str, String)> {
-        let Explained { claims, details_from, compat_from, answer, .. } = self.answer;
-        if claims.len() != answer.reasons.len() || !(*details_from..=claims.len()).contains(compat_from) {
-            return vec![("", "its claims, its sentences and `compat_from` do not line up".to_string())];
-        }
-        let mut faults = self.faults_in(&claims[*compat_from..], forgeries);
-        if let Some(claim) = claims[..*compat_from].iter().find(|claim| retired::KINDS.contains(&claim.kind)) {
-            faults.push((claim.kind, format!("a retired kind is displayed: {claim:?}")));
-        }
-        faults
-    }
-
-    fn faults_in(&mut self, claims: &'a [Claim], forgeries: &mut Forgeries) -> Vec<(&'static str, String)> {
+    fn faults_of_claims(&mut self, forgeries: &mut Forgeries) -> Vec<(&'static str, String)> {
         let mut faults = Vec::new();
-        for claim in claims {
+        for claim in &self.answer.claims {
             // Many answers share claims, and a replay takes time.
             if !DEPEND_ON_ANSWER.contains(&claim.kind) && self.history.judged.contains(claim) {
                 continue;
@@ -182,7 +172,6 @@ impl<'a> Judge<'a> {
             .or_else(|| self.judge_request())
             .or_else(|| self.judge_retry())
             .or_else(|| self.judge_idea())
-            .or_else(|| self.judge_retired())
     }
 
     /// Whether a claim about a message has the right sender, receiver and type.

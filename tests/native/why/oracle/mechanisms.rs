@@ -15,7 +15,7 @@ impl Judge<'_> {
             return None;
         }
         let holds = !self.history.is_unsafe || RULES_OF_UNSAFE_RUNS.contains(&&self.text("name")[..]);
-        let applies = self.is_fitting_rule_for_programs() || self.rule_applies()?;
+        let applies = self.rule_applies()?;
         Some(holds && self.text("protocol") == self.history.run.settings().protocol && applies)
     }
 

@@ -21,7 +21,6 @@ mod reach;
 mod reactions;
 mod replicas;
 mod requests;
-mod retired;
 mod retries;
 mod states;
 mod stretches;
@@ -141,19 +140,10 @@ impl Results {
                     continue;
                 }
             };
-            let displayed = super::displayed(answer.clone());
-            for claim in &displayed.claims {
+            for claim in &answer.claims {
                 *self.counts.entry((protocol.clone(), claim.kind)).or_default() += 1;
             }
-            // The retired kinds must be reached, but do not count toward the number of claims that ends the test.
-            for claim in answer.claims.iter().filter(|claim| retired::KINDS.contains(&claim.kind)) {
-                self.counts.entry((protocol.clone(), claim.kind)).or_default();
-            }
-
-            // What is displayed must hold up without the claims for programs.
-            let mut faults = Judge::new(history, &displayed).faults(&mut self.forgeries);
-            faults.extend(Judge::new(history, &answer).compat_faults(&mut self.forgeries));
-            for (kind, why) in faults {
+            for (kind, why) in Judge::new(history, &answer).faults(&mut self.forgeries) {
                 let (Answer { question, moment, .. }, all) = (&answer.answer, super::sentences(&answer.answer));
                 let fault = || format!("{name}, `{question}` at {moment}: {why}\n{all}");
                 if let Entry::Vacant(entry) = self.faults.entry((protocol.clone(), kind)) {
@@ -291,8 +281,7 @@ fn declared_kinds() -> Vec<(Option<&'static str>, String)> {
     let is_for_quiz = |file: &str| {
         ["scenario/ask/reasons.rs", "playground/explain/votes.rs", "playground/explain/quiz.rs"].contains(&file)
     };
-    let is_experiment =
-        |file: &str| file.starts_with("playground/explain/experiments") || file.ends_with("compat/persists.rs");
+    let is_experiment = |file: &str| file.starts_with("playground/explain/experiments");
     let is_judged = |file: &str| !is_for_quiz(file) && !is_experiment(file);
     let mut kinds = Vec::new();
     for (file, source) in read_files("src", ".rs").iter().filter(|(file, _)| is_judged(file)) {

@@ -1,9 +1,8 @@
 //! Watches what a client of a copy gets for its request.
 
 use crate::playground::explain::experiments::cluster::ExperimentCluster;
-use crate::playground::explain::experiments::goal::{Demand, RequestId, Success, TrialOutcome, UnmetGoal};
+use crate::playground::explain::experiments::goal::{Demand, RequestId, Success, TrialOutcome};
 use crate::playground::explain::request_log::{LoggedRequest, RequestLog, Stamp};
-use crate::playground::explain::subject::RequestName;
 use crate::types::{Span, Time};
 
 #[derive(Clone)]
@@ -50,20 +49,6 @@ impl RequestWatch {
             return None;
         }
         Some(self.log.find(client, seq).map_or(TrialOutcome::Bad, |request| self.judge(request, copy)))
-    }
-
-    /// What the client did not get, if an answer can name that. Call it only if the copy has ended badly.
-    pub(crate) fn unmet_goal(&self) -> Option<UnmetGoal> {
-        let RequestId::Numbered { client, seq } = self.request else { return None };
-        let request = RequestName { client, seq };
-        let has_result = self.log.find(client, seq).is_some_and(|logged| logged.result().is_some());
-        match self.demand {
-            Demand::Result => Some(UnmetGoal::Answer { request, must_succeed: false }),
-            Demand::Success => Some(UnmetGoal::Answer { request, must_succeed: true }),
-            // Such a copy also ends badly if another leader answers while the old one is still cut off.
-            Demand::Service { .. } if !has_result => Some(UnmetGoal::NewWrite(request)),
-            _ => None,
-        }
     }
 
     /// Whether an answered request has got what the goal demands.

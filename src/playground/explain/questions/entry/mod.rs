@@ -6,8 +6,6 @@ mod commit;
 mod committed;
 mod uncommitted;
 
-pub(crate) use uncommitted::search_for_overwrite;
-
 use crate::playground::explain::futures::{EntryFate, Search};
 use crate::playground::explain::interim_leader;
 use crate::playground::explain::mechanisms::{faults, progress};

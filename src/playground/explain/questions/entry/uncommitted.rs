@@ -148,7 +148,7 @@ fn find_safety_proof(run: &Run<'_>, holder: NodeId, slot: u64) -> Option<Finding
 
 /// The finding that an entry can be overwritten, or that the search found no way to. `None` for a protocol without an
 /// election timer, which the search needs to make a node lead.
-pub(crate) fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) -> Option<Finding> {
+fn search_for_overwrite(run: &Run<'_>, node: NodeId, entry: &Slot) -> Option<Finding> {
     run.words.main_timer?;
     find_possible_future(run, node, entry, EntryFate::Overwritten)
         .or(Some(Finding::NoOverwriteFound { node, slot: entry.index }))

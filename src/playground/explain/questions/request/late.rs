@@ -179,7 +179,7 @@ fn find_slow_commit(run: &Run<'_>, request: &LoggedRequest) -> Option<replicas::
 // ---------------------------------------------------------------------------------------------------- waits
 
 /// The longest wait of an answered request, if it makes up a notable part of the whole time.
-pub(crate) fn notable_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wait> {
+fn notable_wait(run: &Run<'_>, request: &LoggedRequest) -> Option<Wait> {
     let took = request.duration()?;
     longest_wait(run, request).filter(|wait| wait.length.0 * NOTABLE_PART >= took.0)
 }

@@ -10,9 +10,6 @@ mod logged;
 mod missed;
 mod waiting;
 
-pub(crate) use attempts::explain_failed_attempt;
-pub(crate) use late::notable_wait;
-
 use crate::playground::explain::mechanisms::cite;
 use crate::playground::explain::{Diagnosis, Facts, Finding, Original, RequestName, Run};
 use crate::types::ClientId;

@@ -76,7 +76,7 @@ fn ends_well(mut trace: Trace, answer: &Explained, claim: &Claim) -> bool {
             comes_true(&mut trace, deadline, |trace| trace.last().committed >= slot)
                 && has_committed(&trace, slot, claim)
         }
-        "catches-up-later" | "stays-behind" => catches_up(&mut trace, claim.value("node"), deadline),
+        "catches-up-later" => catches_up(&mut trace, claim.value("node"), deadline),
         _ => settles(&mut trace, deadline),
     }
 }
@@ -127,22 +127,6 @@ pub(crate) fn check_schedules(baseline: &Baseline, answer: &Explained, claim: &C
     }
     let is_right = (agreed, failing) == (claim.value("agreed"), claim.value::<u64>("failing"));
     Check::Counts.require(is_right, format!("it helps in {agreed} of {failing} failing schedules"))
-}
-
-/// The run itself goes on as badly as a claim of the kind `persists` says.
-pub(super) fn check_persists(baseline: &Baseline, answer: &Explained, claim: &Claim) -> Result<(), Flaw> {
-    // Otherwise the run's own schedule may be one of those that end well.
-    if claim.value::<u64>("failing") < claim.value("schedules") {
-        return Ok(());
-    }
-    let is_good = if claim.text_of("why") == "write-unanswered" {
-        let mut control = baseline.control(&[format!("put {} why 1", claim.text_of("client"))])?;
-        control.run_until(baseline.now + claim.value::<Span>("within"));
-        control.request(claim.value("client"), claim.value("seq")).is_some_and(|write| result_of(write).is_some())
-    } else {
-        ends_well(baseline.control(&[])?, answer, claim)
-    };
-    Check::BadOutcome.require(!is_good, "the run itself ends well")
 }
 
 /// Whether the run lacks the good outcome that a replay has.

@@ -27,7 +27,7 @@ pub(super) fn flaws(baseline: &Baseline, answer: &Explained) -> Vec<Flaw> {
 }
 
 /// A result must not read as if it had happened in the run.
-pub(super) fn check_mood(claim: &Claim) -> Result<(), Flaw> {
+fn check_mood(claim: &Claim) -> Result<(), Flaw> {
     let is_about_copy = claim.experiment.is_some() || claim.has("schedules");
     let only_names_causes = claim.kind == "cause-replayed" && claim.text_of("place") != "further";
     if !is_about_copy || only_names_causes {
@@ -36,11 +36,8 @@ pub(super) fn check_mood(claim: &Claim) -> Result<(), Flaw> {
     // The words before a colon only introduce the result.
     let result = claim.text.rsplit(": ").next().unwrap_or_default();
     let is_past = result.contains("would have ");
-    // The agreement about an option does not say whether it counts replays.
-    let has_right_tense = match claim.kind {
-        "schedules-agree" => is_past || !claim.is_set("omitted"),
-        _ => is_past == claim.is_replay(),
-    };
+    let is_about_replay = if claim.kind == "schedules-agree" { claim.is_set("omitted") } else { claim.is_replay() };
+    let has_right_tense = is_past == is_about_replay;
     Check::Conditional.require(result.contains(" would ") && has_right_tense, &claim.text)
 }
 

@@ -33,7 +33,7 @@ pub(super) use self::baseline::Baseline;
 pub(super) use self::controls::check_schedules;
 pub(super) use self::flaw::{Check, Flaw};
 use self::values::ClaimValues;
-use crate::why::{displayed, sentences};
+use crate::why::sentences;
 
 /// The flaws of the experiment that a claim reports, if it has one.
 fn experiment_flaws(baseline: &Baseline, question: &str, answer: &Explained, claim: &Claim) -> Vec<Flaw> {
@@ -61,20 +61,6 @@ pub(super) fn flaws(baseline: &Baseline, question: &str, answer: &Explained) -> 
     all.extend(search::flaws(baseline, answer));
     for claim in &answer.claims {
         all.extend(experiment_flaws(baseline, question, answer, claim).into_iter().map(|flaw| flaw.about(claim)));
-    }
-    all
-}
-
-/// The same for a whole answer, including the experiment that only programs are told of.
-pub(super) fn all_flaws(baseline: &Baseline, question: &str, answer: &Explained) -> Vec<Flaw> {
-    let mut all = flaws(baseline, question, &displayed(answer.clone()));
-    for claim in &answer.claims[answer.compat_from..] {
-        all.extend(
-            [layout::check_mood(claim), search::check_counts(answer, claim)].into_iter().filter_map(Result::err),
-        );
-    }
-    for claim in answer.claims.iter().filter(|claim| claim.kind == "persists") {
-        all.extend(controls::check_persists(baseline, answer, claim).err().map(|flaw| flaw.about(claim)));
     }
     all
 }

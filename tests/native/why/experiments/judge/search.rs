@@ -23,7 +23,7 @@ pub(super) fn flaws(baseline: &Baseline, answer: &Explained) -> Vec<Flaw> {
 }
 
 /// A claim of the kind `schedules-agree` has no script, so it must repeat the result of a claim whose script is played.
-pub(super) fn check_counts(answer: &Explained, claim: &Claim) -> Result<(), Flaw> {
+fn check_counts(answer: &Explained, claim: &Claim) -> Result<(), Flaw> {
     if !claim.has("agreed") || !claim.has("failing") {
         return Ok(());
     }

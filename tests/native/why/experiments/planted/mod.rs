@@ -30,7 +30,6 @@ use rayon::prelude::*;
 use self::cases::{Case, Extensions, FaultStep};
 use self::plots::{FaultKind, KINDS};
 use super::patterns::number_from_env;
-use crate::why::displayed;
 
 const LEAST_PERCENT: usize = 95;
 
@@ -76,7 +75,7 @@ fn as_comments(explained: &Explained) -> String {
 
 fn grade(kind: &FaultKind, seed: u64) -> Grade {
     let case = Case::generate(kind, seed);
-    let explained = displayed(case.run.explain(&case.question).expect("an answer"));
+    let explained = case.run.explain(&case.question).expect("an answer");
     let above_details = &named_faults(&explained.claims[..explained.details_from]);
     let planted = case.planted.concat();
     let finds_cause = names_any(above_details, &planted);
