@@ -30,7 +30,8 @@ impl Goal {
     pub(super) fn answer(self, core: &Hosted) -> Option<ClientResult> {
         let members = core.committed_members();
         if members.all().is_empty() {
-            // A joining node can get here if its leader is of an earlier release. It would take everybody for removed.
+            // A node that took a member's place before release 0.1.4 may have no entry that names the members. It would
+            // take everybody for removed.
             return Some(Err(RequestError::Unavailable));
         }
         let is_last_voter = |id| members.voters == NodeSet::EMPTY.with(id);

@@ -6,8 +6,8 @@
 //! carries it.
 //!
 //! A cluster that `recover` has founded needs more than a new ID, because a node that doesn't know its own ID follows
-//! anybody, as do all nodes of release 0.1.2. So its ID is also part of its name: `default@0123456789abcdef`. Every
-//! release checks a caller's cluster name first, and takes neither frames nor addresses from one with another name.
+//! anybody, and the former nodes may run any release. So its ID is also part of its name: `default@0123456789abcdef`.
+//! Every release checks a caller's cluster name, and takes neither frames nor addresses from one with another name.
 
 use std::fmt;
 use std::sync::Arc;

@@ -36,7 +36,7 @@
 //! Raft assumes that a node keeps its name and its disk together, which an operator can easily break. Four files guard
 //! that assumption, and each explains its rule: `joining.rs` for a name that is used again, `synced.rs` for the end of
 //! a log, `identity.rs` for the folder of another cluster, and `digests.rs` for an old copy of a folder. What they
-//! store and send follows the fields of disk format 1 and wire format 1, where earlier releases ignore it.
+//! store follows the fields of disk format 1, and may be missing from the directory of an earlier release.
 //!
 //! | file | content |
 //! | --- | --- |

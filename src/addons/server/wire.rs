@@ -1,8 +1,7 @@
 //! What one node sends to another. A change of a frame needs a new version of the wire format.
 //!
-//! A record holds a frame, then a [`Trailer`] (since release 0.1.3), and then an [`Extension`] (since 0.1.4). Each
-//! release ignores whatever follows the last part that it knows. So new data needs a new part: if an existing part got
-//! another field, the shorter form from an earlier release would fail to decode, and count as missing.
+//! A record holds a frame, a [`Trailer`] and an [`Extension`]. A node ignores whatever follows them, so new data can go
+//! into a further part at the end without breaking a rolling upgrade.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize, Serializer};
@@ -29,8 +28,7 @@ pub(crate) enum Frame {
     Goal(Term, Goal),
     /// From the leader of this term: the receiver has acknowledged this entry, but seems to lack it.
     LogLost(Term, LogIndex),
-    /// From the leader of this term: its log doesn't begin with this prefix of the receiver's. An earlier release would
-    /// close the connection, so this is sent only in response to a packet with an [`Extension`].
+    /// From the leader of this term: its log doesn't begin with this prefix of the receiver's.
     LogDiffers(Term, Prefix),
 }
 
@@ -62,10 +60,8 @@ pub(crate) struct Extension {
 #[derive(Debug)]
 pub(crate) struct Packet {
     pub frame: Frame,
-    /// None from release 0.1.2.
-    pub trailer: Option<Trailer>,
-    /// None from releases before 0.1.4. It is only sent along with a trailer.
-    pub extension: Option<Extension>,
+    pub trailer: Trailer,
+    pub extension: Extension,
 }
 
 impl Packet {
@@ -82,29 +78,21 @@ impl Packet {
 
     /// Appends a record with `frame`, which must encode like `self.frame`, and the parts after it.
     fn push_as(&self, frame: &impl Serialize, bytes: &mut Vec<u8>) {
-        match (self.trailer, self.extension) {
-            (Some(trailer), Some(extension)) => {
-                record::push(bytes, 0, &(frame, TRAILER_TAG, trailer, EXTENSION_TAG, extension));
-            }
-            (Some(trailer), None) => record::push(bytes, 0, &(frame, TRAILER_TAG, trailer)),
-            (None, _) => record::push(bytes, 0, frame),
-        }
+        record::push(bytes, 0, &(frame, TRAILER_TAG, self.trailer, EXTENSION_TAG, self.extension));
     }
 
-    /// None if the record is damaged, or its frame is unknown.
+    /// None if the record is damaged, lacks a part, or has an unknown frame.
     pub(crate) fn from_record(bytes: &[u8]) -> Option<Packet> {
-        let (frame, mut rest) = take_frame(record::content(bytes, 0)?)?;
-        let trailer = take_part(TRAILER_TAG, &mut rest);
-        let extension = take_part(EXTENSION_TAG, &mut rest);
+        let (frame, rest) = take_frame(record::content(bytes, 0)?)?;
+        let (trailer, rest) = take_part(TRAILER_TAG, rest)?;
+        let (extension, _) = take_part(EXTENSION_TAG, rest)?;
         Some(Packet { frame, trailer, extension })
     }
 }
 
-/// Removes the part with this tag from the beginning of `rest`, if it is there.
-fn take_part<T: DeserializeOwned>(tag: u8, rest: &mut &[u8]) -> Option<T> {
-    let (part, after_part) = postcard::take_from_bytes(rest.strip_prefix(&[tag])?).ok()?;
-    *rest = after_part;
-    Some(part)
+/// The part with this tag at the beginning of `bytes`, and what follows it.
+fn take_part<T: DeserializeOwned>(tag: u8, bytes: &[u8]) -> Option<(T, &[u8])> {
+    postcard::take_from_bytes(bytes.strip_prefix(&[tag])?).ok()
 }
 
 /// The frame at the beginning of `content`, and what follows it.

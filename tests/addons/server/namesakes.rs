@@ -1,12 +1,11 @@
 //! Two processes with one name, and the cases that only look like that.
 
-use std::io::{Read, Write};
-use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::common::*;
+use crate::peers::{hello, open_connection};
 
 /// A cluster in which every node knows the cluster ID and has stored it.
 fn established(count: usize) -> Cluster {
@@ -93,18 +92,12 @@ fn a_joined_node_can_move_but_a_copy_cannot_take_its_address() {
     assert_eq!(n1.status()["peers"]["n2"]["address"], json!(n2.address));
 }
 
-/// Greets `node` as `from`, with the fields of release 0.1.3 and those in `more`. Returns the connection and
-/// the status code.
-fn greet(node: &Node, from: &str, mut more: serde_json::Value) -> (TcpStream, String) {
-    more["from"] = json!({ "node": from, "cluster": "default", "founders": 0 });
-    more["to"] = json!(node.id);
-    let head = "GET /v1/peer HTTP/1.1\r\nhost: 127.0.0.1\r\nconnection: upgrade\r\nupgrade: raft-playground/1";
-    let mut stream = TcpStream::connect(node.address).unwrap();
-    stream.set_read_timeout(Some(PATIENCE)).unwrap();
-    stream.write_all(format!("{head}\r\nraft-hello: {more}\r\n\r\n").as_bytes()).unwrap();
-    let mut status_line = [0; 12];
-    stream.read_exact(&mut status_line).unwrap();
-    (stream, String::from_utf8_lossy(&status_line[9..]).into())
+/// Greets `node` as `from`, with these `addresses` and a cluster ID if there is one. Returns the status code.
+fn greet(node: &Node, from: &str, addresses: Value, cluster_id: Option<&str>) -> String {
+    let mut hello = hello(from, &node.id, addresses);
+    hello["cluster_id"] = json!(cluster_id);
+    let (_, status) = open_connection(node, &hello);
+    status
 }
 
 fn known_peers(node: &Node) -> Vec<String> {
@@ -116,27 +109,12 @@ fn a_namesake_or_a_node_of_another_cluster_teaches_no_address() {
     let mut cluster = established(2);
     let ports = [reserve_port(), reserve_port()];
     let [own, third] = ports.each_ref().map(|port| port.address);
-    let foreign = |id: &str| json!({ "addresses": { id: own, "n9": third }, "cluster_id": "0", "instance": "0" });
+    let addresses = |id: &str| json!({ id: own, "n9": third });
     wait_for_connection(&cluster.nodes[0], &cluster.nodes[1]);
-    let old_release = json!({ "addresses": { "n2": own, "n9": third } });
-    assert_eq!(greet(&cluster.nodes[0], "n2", old_release).1, "409");
-    assert_eq!(greet(&cluster.nodes[0], "n3", foreign("n3")).1, "409");
+    assert_eq!(greet(&cluster.nodes[0], "n2", addresses("n2"), None), "409");
+    assert_eq!(greet(&cluster.nodes[0], "n3", addresses("n3"), Some("0")), "409");
     cluster.nodes[0].wait_for_warning(&format!("n1 rejected n3 at {own}: n3 has the cluster ID 0 and n1 has"));
     cluster.nodes[1].kill();
-    assert_eq!(greet(&cluster.nodes[0], "n2", foreign("n2")).1, "101");
+    assert_eq!(greet(&cluster.nodes[0], "n2", addresses("n2"), Some("0")), "101");
     assert_eq!(known_peers(&cluster.nodes[0]), ["n2"]);
-}
-
-#[test]
-fn equal_greetings_of_an_earlier_release_do_not_end_each_others_connections() {
-    let cluster = Cluster::start(1, &[]);
-    let port = reserve_port();
-    let hello = json!({ "addresses": { "n2": port.address } });
-    let [(mut first, _), (_second, status)] = [(); 2].map(|()| greet(&cluster.nodes[0], "n2", hello.clone()));
-    assert_eq!(status, "101");
-    // The rest of the response is text, and a ping is a zero.
-    let mut byte = [1];
-    while byte != [0] {
-        first.read_exact(&mut byte).expect("the first connection stays open");
-    }
 }

@@ -1,4 +1,5 @@
-//! What the nodes of each release have stored and sent. `tests/released/6cf05d4b/README.md` lists the requests behind it.
+//! What the nodes of each release have stored, and what those of the last one have sent.
+//! `tests/released/6cf05d4b/README.md` lists the requests behind it.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -113,27 +114,26 @@ fn a_stopped_node_of_each_release_stays_stopped_and_keeps_its_data() {
 }
 
 #[test]
-fn a_node_follows_the_recorded_leader_of_each_release() {
-    for stored in released("wire") {
-        let folder = temporary_folder();
-        let [n1, n3] = [reserve_port(), reserve_port()];
-        let peers = format!("n1={},n2=127.0.0.1:0,n3={}", n1.address, n3.address);
-        let node = Node::start("n2", folder.path(), &["--peers", &peers]).unwrap();
+fn a_node_follows_the_recorded_leader_of_the_last_release() {
+    let stored = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/dd9743db/wire");
+    let folder = temporary_folder();
+    let [n1, n3] = [reserve_port(), reserve_port()];
+    let peers = format!("n1={},n2=127.0.0.1:0,n3={}", n1.address, n3.address);
+    let node = Node::start("n2", folder.path(), &["--peers", &peers]).unwrap();
 
-        // As the leader did, send the frames only after the upgrade.
-        let mut stream = TcpStream::connect(node.address).unwrap();
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
-        stream.write_all(&fs::read(stored.join("upgrade.http")).unwrap()).unwrap();
-        let mut status_line = [0; 12];
-        stream.read_exact(&mut status_line).unwrap();
-        assert_eq!(&status_line, b"HTTP/1.1 101");
-        stream.write_all(&fs::read(stored.join("frames")).unwrap()).unwrap();
+    // As the leader did, send the frames only after the upgrade.
+    let mut stream = TcpStream::connect(node.address).unwrap();
+    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+    stream.write_all(&fs::read(stored.join("upgrade.http")).unwrap()).unwrap();
+    let mut status_line = [0; 12];
+    stream.read_exact(&mut status_line).unwrap();
+    assert_eq!(&status_line, b"HTTP/1.1 101");
+    stream.write_all(&fs::read(stored.join("frames")).unwrap()).unwrap();
 
-        let expected = stored_status(&stored);
-        let has_caught_up = |status: &Value| status["commit_index"] == expected["commit_index"];
-        let status = wait_for("the last commit", || Some(node.status()).filter(has_caught_up));
-        for field in ["cluster_id", "term", "last_index", "keys", "voters"] {
-            assert_eq!(status[field], expected[field], "{field} in {stored:?}");
-        }
+    let expected = stored_status(&stored);
+    let has_caught_up = |status: &Value| status["commit_index"] == expected["commit_index"];
+    let status = wait_for("the last commit", || Some(node.status()).filter(has_caught_up));
+    for field in ["cluster_id", "term", "last_index", "keys", "voters"] {
+        assert_eq!(status[field], expected[field], "{field}");
     }
 }

@@ -1,5 +1,5 @@
-//! Upgrades a cluster of an earlier release one node at a time, and recovers one. `./build.sh test upgrade` builds each
-//! release that has real nodes from the Git history, and runs these tests with it.
+//! Upgrades a cluster of the last release one node at a time, and recovers one. `./build.sh test upgrade` builds that
+//! release from the Git history, and runs these tests with it.
 
 use serde_json::json;
 

@@ -17,9 +17,8 @@ impl Replica {
 
     /// Whether a leader sent a frame before this node joined, which means that it was meant for a former member with
     /// the same name.
-    pub(super) fn is_for_former_member(&self, trailer: Option<Trailer>) -> bool {
-        let (Some(join_point), Some(trailer)) = (self.facts.join_point, trailer) else { return false };
-        join_point.is_after(trailer.commit)
+    pub(super) fn is_for_former_member(&self, trailer: Trailer) -> bool {
+        self.facts.join_point.is_some_and(|join_point| join_point.is_after(trailer.commit))
     }
 
     /// A node that joined later must not become a candidate before its log has reached its join point.

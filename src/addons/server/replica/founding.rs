@@ -45,7 +45,7 @@ impl Replica {
         if self.facts.cluster_id.is_some() || self.core.snapshot().is_some() {
             return false;
         }
-        // Release 0.1.2 takes writes without a cluster ID.
+        // A log from release 0.1.2 has writes, but no cluster ID.
         let mut requests = self.core.log().numbered_entries().filter_map(|(_, entry)| entry.request());
         requests.all(|request| request.origin.is_none())
     }

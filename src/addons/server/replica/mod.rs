@@ -236,15 +236,12 @@ impl Replica {
     /// Processes a packet from a peer.
     pub(crate) fn deliver(&mut self, from: NodeId, Packet { frame, trailer, extension }: Packet, now: Instant) {
         self.set_time(now);
-        let cluster_id = trailer.and_then(|trailer| trailer.cluster_id);
         // A node that must stop ends only at the next `advance`, and must take no more entries until then.
         let is_stopping = self.output.stop.is_some();
-        if is_stopping || self.is_stalled() || !self.admit(from, &frame, cluster_id) {
+        if is_stopping || self.is_stalled() || !self.admit(from, &frame, trailer.cluster_id) {
             return;
         }
-        if let Some(extension) = &extension
-            && !self.compare_logs(from, &frame, extension)
-        {
+        if !self.compare_logs(from, &frame, &extension) {
             return;
         }
         self.peers[from.index()].heard = Some(now);
@@ -253,7 +250,7 @@ impl Replica {
             Frame::Goal(term, goal) => {
                 // If the sender hadn't seen the latest membership change, the goal may have been reached and undone
                 // since. Pursuing it again could bring back a removed node.
-                let is_outdated = trailer.is_some_and(|trailer| trailer.commit < self.core.members_index());
+                let is_outdated = trailer.commit < self.core.members_index();
                 if !is_outdated && term == self.core.term() {
                     self.step_towards(goal);
                 }
@@ -363,9 +360,9 @@ impl Replica {
 
     /// Adds the trailer and the extension to each outgoing frame.
     fn take_packets(&mut self) -> Vec<(NodeId, Packet)> {
-        let trailer = Some(Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() });
+        let trailer = Trailer { cluster_id: self.facts.cluster_id, commit: self.core.commit() };
         let wrap = |(to, frame)| {
-            let extension = Some(digests::extension_for(&frame, &self.core));
+            let extension = digests::extension_for(&frame, &self.core);
             (to, Packet { frame, trailer, extension })
         };
         self.frames.drain(..).map(wrap).collect()

@@ -10,7 +10,7 @@ use super::{Dice, put};
 use crate::addons::server::identity::ClusterId;
 use crate::addons::server::machine::Machine;
 use crate::addons::server::wire::{Extension, Frame, Prefix, Trailer};
-use crate::addons::server::{Goal, Packet};
+use crate::addons::server::{Goal, Packet, record};
 use crate::kv::{Command, Read, Request};
 use crate::raft::{
     AppendEntries, AppendResult, Base, Content, Entry, InstallSnapshot, Members, Message, RequestVote, Snapshot, Write,
@@ -56,6 +56,16 @@ pub(super) fn frames(term: Term, dice: &Dice, n: &dyn Fn() -> u64) -> Vec<Frame>
     messages.map(Frame::Raft).into_iter().chain(goals).chain([Frame::LogLost(term, index())]).collect()
 }
 
+/// An extension that no comparison of logs objects to: a leader doesn't check a peer in a later term, and a follower
+/// doesn't check entries without the prefix before them. A snapshot has its own digest, which is still compared.
+pub(super) const NO_DIGESTS: Extension =
+    Extension { term: Term(u64::MAX), committed: Prefix { last: LogIndex::ZERO, digest: 0 }, matching: None };
+
+/// A packet whose other parts give no reason to drop its frame: the sender knows no cluster ID, and misses no commit.
+pub(super) fn packet_of(frame: Frame) -> Packet {
+    Packet { frame, trailer: Trailer { cluster_id: None, commit: LogIndex(u64::MAX) }, extension: NO_DIGESTS }
+}
+
 /// Equality includes digests and checksums.
 fn assert_round_trips<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) {
     assert_eq!(&postcard::from_bytes::<T>(&postcard::to_vec(value).unwrap()).unwrap(), value);
@@ -82,6 +92,30 @@ fn messages_and_writes_survive_postcard_and_json() {
     assert!(["\"n0\"", "\"n17\"", "1"].iter().all(|node| serde_json::from_str::<NodeId>(node).is_err()));
 }
 
+/// The trailer and the extension of [`sample_packet`], each with its tag.
+const TRAILER: &[u8] = &[0xc1, 1, 2, 3, 0, 0, 0, 0, 0, 0, 4];
+const EXTENSION: &[u8] = &[0xc2, 7, 4, 8, 9, 0, 0, 0, 0, 0, 0, 1, 5, 8, 9, 0, 0, 0, 0, 0, 0];
+
+fn sample_prefix(last: u64) -> Prefix {
+    Prefix { last: LogIndex(last), digest: 0x0908 }
+}
+
+fn sample_packet(frame: Frame) -> Packet {
+    let trailer = Trailer { cluster_id: Some(ClusterId(0x0302)), commit: LogIndex(4) };
+    let extension = Extension { term: Term(7), committed: sample_prefix(4), matching: Some(sample_prefix(5)) };
+    Packet { frame, trailer, extension }
+}
+
+fn record_of(packet: &Packet) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    packet.push_to(&mut bytes);
+    bytes
+}
+
+fn record_with(content: &[u8]) -> Vec<u8> {
+    [&record::header_of(0, content), content].concat()
+}
+
 /// If this fails, nodes of two releases no longer understand each other.
 #[test]
 fn wire_format_1_has_these_bytes() {
@@ -90,17 +124,12 @@ fn wire_format_1_has_these_bytes() {
     let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>() + "\n";
     let mut text = String::new();
     for frame in frames(Term(7), &Dice(1.into()), &|| counter.replace(counter.get() + 1)) {
-        let mut packet = Packet { frame, trailer: None, extension: None };
-        let mut bytes = Vec::new();
-        let mut longer = Vec::new();
-        packet.push_to(&mut bytes);
-        text += &hex(&bytes);
+        let packet = sample_packet(frame);
+        let bytes = record_of(&packet);
         assert_eq!(format!("{:?}", Packet::from_record(&bytes).unwrap()), format!("{packet:?}"));
-        // The trailer follows the frame, where a release without one does not look.
-        packet.trailer = Some(Trailer { cluster_id: Some(ClusterId(0x0302)), commit: LogIndex(4) });
-        packet.push_to(&mut longer);
-        assert_eq!(longer[12..], [&bytes[12..], &[0xc1, 1, 2, 3, 0, 0, 0, 0, 0, 0, 4]].concat());
-        assert_eq!([bytes, longer].map(|it| Packet::from_record(&it).unwrap().trailer), [None, packet.trailer]);
+        // The other parts are the same in each packet, so the file has only the frames.
+        let frame_bytes = bytes[record::HEADER_BYTES..].strip_suffix(&[TRAILER, EXTENSION].concat()[..]).unwrap();
+        text += &hex(&record_with(frame_bytes));
     }
     // A new leader continues the transfer of a snapshot, so the order in it counts, too.
     for (id, key) in [(9, "a"), (1 << 14, "b"), (3, "c"), (4, "a")] {
@@ -111,19 +140,14 @@ fn wire_format_1_has_these_bytes() {
 }
 
 #[test]
-fn the_extension_follows_an_unchanged_trailer() {
-    let prefix = |last| Prefix { last: LogIndex(last), digest: 0x0908 };
-    let trailer = Trailer { cluster_id: Some(ClusterId(0x0302)), commit: LogIndex(4) };
-    let extension = Extension { term: Term(7), committed: prefix(4), matching: Some(prefix(5)) };
-    let frame = Frame::LogDiffers(Term(7), prefix(6));
-    let packet = Packet { frame, trailer: Some(trailer), extension: Some(extension) };
-    let mut bytes = Vec::new();
-    packet.push_to(&mut bytes);
+fn a_packet_needs_all_its_parts_and_may_have_further_ones() {
+    let packet = sample_packet(Frame::LogDiffers(Term(7), sample_prefix(6)));
+    let frame: &[u8] = &[3, 7, 6, 8, 9, 0, 0, 0, 0, 0, 0];
+    assert_eq!(record_of(&packet), record_with(&[frame, TRAILER, EXTENSION].concat()));
 
-    let digest = [8, 9, 0, 0, 0, 0, 0, 0];
-    let frame_bytes = [&[3, 7, 6][..], &digest].concat();
-    let trailer_bytes = vec![0xc1, 1, 2, 3, 0, 0, 0, 0, 0, 0, 4];
-    let extension_bytes = [&[0xc2, 7, 4][..], &digest, &[1, 5], &digest].concat();
-    assert_eq!(bytes[12..], [frame_bytes, trailer_bytes, extension_bytes].concat());
-    assert_eq!(format!("{:?}", Packet::from_record(&bytes).unwrap()), format!("{packet:?}"));
+    let read = |parts: &[&[u8]]| Packet::from_record(&record_with(&parts.concat())).map(|it| format!("{it:?}"));
+    assert_eq!(read(&[frame, TRAILER, EXTENSION]), Some(format!("{packet:?}")));
+    assert_eq!(read(&[frame, TRAILER, EXTENSION, &[0xc3, 1]]), Some(format!("{packet:?}")));
+    assert_eq!(read(&[frame, TRAILER]), None);
+    assert_eq!(read(&[frame]), None);
 }

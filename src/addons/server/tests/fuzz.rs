@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use super::Dice;
 use super::folder::Memory;
-use super::formats::frames;
+use super::formats::{frames, packet_of};
 use crate::addons::server::machine::Machine;
 use crate::addons::server::{Flushed, Folder, Packet, Replica, Settings, Storage, record};
 use crate::kv::Command;
@@ -163,7 +163,7 @@ pub(crate) fn seeds(target: &str) -> Vec<Vec<u8>> {
             let all = [1, 2].into_iter().flat_map(|term| frames(Term(term), &dice, &|| dice.pick(&[0, 1, 3, 3, 4])));
             let inputs = all.flat_map(|frame| {
                 let mut bytes = Vec::new();
-                Packet { frame, trailer: None, extension: None }.push_to(&mut bytes);
+                packet_of(frame).push_to(&mut bytes);
                 [[&[0], &bytes[record::HEADER_BYTES..]].concat(), [vec![IS_RAW], bytes].concat()]
             });
             inputs.collect()

@@ -11,8 +11,7 @@ use tokio::time::{sleep, timeout};
 use crate::addons::server::Packet;
 use crate::addons::server::record::{self, HEADER_BYTES};
 
-/// A node allocates the length that a header names, so this has a bound. It is four times the largest batch of release
-/// 0.1.3.
+/// A node allocates the length that a header names, so this has a bound. It leaves ample room for the largest batch.
 const FRAME_BYTES: usize = 4 << 20;
 /// Frames that are waiting go out together, up to about this size.
 const WRITE_BYTES: usize = 256 << 10;

@@ -1,6 +1,7 @@
 //! What nodes say about themselves in JSON: in a greeting, in its refusal, and in `/v1/status`.
 //!
-//! Releases ignore fields that they don't know. Those that 0.1.2 and 0.1.3 don't send are optional here.
+//! Nodes ignore fields that they don't know. A new field must be optional for as long as a release without it is
+//! supported in a rolling upgrade.
 
 use std::net::SocketAddr;
 
@@ -26,24 +27,42 @@ pub(super) struct Hello {
     pub addresses: Addresses,
     pub cluster_id: Option<String>,
     /// The caller's commit index, and the members as of that entry.
-    pub committed: Option<(LogIndex, NodeSet)>,
+    pub committed: (LogIndex, NodeSet),
     /// A random name for the calling process.
-    pub instance: Option<String>,
+    pub instance: String,
     /// Where that process listens, which `--listen` can make differ from its entry in `addresses`.
-    pub listens: Option<SocketAddr>,
+    pub listens: SocketAddr,
+}
+
+/// Why a request has no usable [`Hello`].
+pub(super) enum BadGreeting {
+    /// It asks for another wire format, is malformed, or lacks the caller's own address.
+    Unknown,
+    /// It comes from this node, which runs a release before 0.1.4. Those name the same wire format, but their frames
+    /// lack the digests of the log.
+    OldRelease(Identity),
+}
+
+/// The part of a greeting that shows whether it comes from a release before 0.1.4, which sends no `instance`.
+#[derive(Deserialize)]
+struct Sender {
+    from: Identity,
+    instance: Option<String>,
 }
 
 impl Hello {
-    /// Returns `None` unless the request asks for this wire format, and its greeting is well-formed and includes the
-    /// caller's own address.
-    pub(super) fn from_headers(headers: &HeaderMap) -> Option<Hello> {
-        if headers.get(UPGRADE)? != PROTOCOL {
-            return None;
+    pub(super) fn from_headers(headers: &HeaderMap) -> Result<Hello, BadGreeting> {
+        if headers.get(UPGRADE).is_none_or(|protocol| protocol != PROTOCOL) {
+            return Err(BadGreeting::Unknown);
         }
-        let hello: Hello = serde_json::from_slice(headers.get(HELLO)?.as_bytes()).ok()?;
+        let json = headers.get(HELLO).ok_or(BadGreeting::Unknown)?.as_bytes();
+        if let Ok(Sender { from, instance: None }) = serde_json::from_slice(json) {
+            return Err(BadGreeting::OldRelease(from));
+        }
+        let hello: Hello = serde_json::from_slice(json).map_err(|_| BadGreeting::Unknown)?;
         let is_valid = hello.addresses.contains_key(&hello.from.node)
             && hello.addresses.values().all(|address| is_address(address));
-        is_valid.then_some(hello)
+        if is_valid { Ok(hello) } else { Err(BadGreeting::Unknown) }
     }
 
     pub(super) fn to_headers(&self) -> String {
@@ -69,20 +88,8 @@ pub(super) struct PeerStatus {
     pub id: NodeId,
     pub cluster: String,
     pub cluster_id: Option<String>,
-    pub pid: u32,
-    pub instance: Option<String>,
+    pub instance: String,
     pub commit_index: LogIndex,
-    committed_members: Option<NodeSet>,
-    last_index: LogIndex,
-    voters: NodeSet,
-    learners: NodeSet,
-}
-
-impl PeerStatus {
-    /// The members as of `commit_index`. Earlier releases report only the latest members, which are known to be
-    /// committed if the whole log is.
-    pub(super) fn committed_members(&self) -> Option<NodeSet> {
-        let latest = self.voters.or(self.learners);
-        self.committed_members.or((self.commit_index == self.last_index).then_some(latest))
-    }
+    /// The members as of `commit_index`.
+    pub committed_members: NodeSet,
 }

@@ -14,13 +14,13 @@ use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::Peers;
 use super::frames::receive_frames;
-use super::greeting::{Hello, PROTOCOL, Refuser};
-use super::links::{Caller, Source};
-use crate::addons::server::identity::different_ids;
+use super::greeting::{BadGreeting, Hello, PROTOCOL, Refuser};
+use super::links::Source;
+use crate::addons::server::identity::{Identity, different_ids};
 use crate::addons::server::node::log;
 use crate::addons::server::remedies::{RECOVER_CLUSTER, advise};
 use crate::host::net::lock;
-use crate::types::excerpt;
+use crate::types::{NodeId, excerpt};
 
 /// After this many different warnings about callers, they may be printed again.
 const REMEMBERED_WARNINGS: usize = 256;
@@ -35,17 +35,20 @@ enum Occupant {
 
 impl Peers {
     /// Checks the greeting of a process that is connecting from `remote`, and learns the addresses that it knows.
-    /// Returns the reason if it is refused.
+    /// Returns the caller's name, or the reason why it is refused.
     pub(in crate::addons::server::node) async fn greet(
         self: &Arc<Self>,
         headers: &HeaderMap,
         remote: IpAddr,
-    ) -> Result<Caller, String> {
-        let Some(hello) = Hello::from_headers(headers) else {
-            return Err(format!(
-                "this route is for nodes that use the wire format {PROTOCOL}: run the same release on all nodes"
-            ));
-        };
+    ) -> Result<NodeId, String> {
+        let hello = Hello::from_headers(headers).map_err(|problem| match problem {
+            BadGreeting::OldRelease(caller) => self.refuse_old_release(&caller, remote),
+            BadGreeting::Unknown => {
+                format!(
+                    "this route is for nodes that use the wire format {PROTOCOL}: run the same release on all nodes"
+                )
+            }
+        })?;
         self.check_identity(&hello)?;
         let is_foreign = self.is_foreign(hello.cluster_id.as_deref());
         if is_foreign {
@@ -69,12 +72,11 @@ impl Peers {
             for (id, address) in &hello.addresses {
                 self.add(*id, address, Source::Learned);
             }
-            if let Some((commit, members)) = hello.committed {
-                self.replica.input(|replica, _| replica.on_members_report(id, commit, members));
-            }
+            let (commit, members) = hello.committed;
+            self.replica.input(|replica, _| replica.on_members_report(id, commit, members));
         }
         self.with_link(id, |link| link.signals.has_called.notify_waiters());
-        Ok(Caller { node: id, address: hello.address().into(), instance: hello.instance })
+        Ok(id)
     }
 
     /// What a refused caller learns about this node.
@@ -85,16 +87,31 @@ impl Peers {
     /// Delivers the frames of an accepted caller to the replica, once its connection is upgraded.
     pub(in crate::addons::server::node) fn receive<S: AsyncRead + AsyncWrite + Send>(
         &self,
-        caller: Caller,
+        from: NodeId,
         upgrade: impl Future<Output = io::Result<S>> + Send + 'static,
     ) {
-        let from = caller.node;
         let replica = self.replica.clone();
         let task = tokio::spawn(async move {
             let stream = upgrade.await?;
             receive_frames(stream, |packet| replica.input(|replica, now| replica.deliver(from, packet, now))).await
         });
-        self.with_link(from, |link| link.replace_incoming(caller, task.abort_handle()));
+        self.with_link(from, |link| link.replace_incoming(task.abort_handle()));
+    }
+
+    /// Warns about a caller that runs a release before 0.1.4, and returns the same sentence for that caller.
+    fn refuse_old_release(&self, caller: &Identity, remote: IpAddr) -> String {
+        let own = &self.own.identity;
+        // No upgrade would help a node that is left over from a recovery.
+        let reason = own.separation_from(caller).unwrap_or_else(|| {
+            format!(
+                "{} runs a release before 0.1.4, which is too old for a rolling upgrade to this one. Upgrade every \
+                 node to 0.1.7 first, or stop all nodes and upgrade them together",
+                caller.node
+            )
+        });
+        let why = format!("{} rejected {} (connecting from {remote}): {reason}", own.node, caller.node);
+        self.warn_once(why.clone());
+        why
     }
 
     /// Refuses a caller whose name, cluster name or founders don't fit. If only one of the two has a cluster yet, the
@@ -145,18 +162,7 @@ impl Peers {
         if source == Source::Learned && self.is_foreign(occupant.cluster_id.as_deref()) {
             return Occupant::Nobody;
         }
-        if occupant.instance != hello.instance {
-            return Occupant::Namesake;
-        }
-        // Releases up to 0.1.3 don't name their process, so ask whether the caller's own address leads to another one.
-        if hello.instance.is_none()
-            && hello.address() != address
-            && let Some(caller) = self.status_at(id, hello.address()).await
-            && caller.pid != occupant.pid
-        {
-            return Occupant::Namesake;
-        }
-        Occupant::TheCaller
+        if occupant.instance == hello.instance { Occupant::TheCaller } else { Occupant::Namesake }
     }
 
     /// Warns about a second process with a peer's name, and returns the same sentence for that process.
@@ -196,9 +202,8 @@ impl Peers {
 
 /// Where an operator finds the process that has sent this greeting from `remote`.
 fn location(hello: &Hello, remote: IpAddr) -> String {
-    match hello.listens {
-        Some(listens) if listens.ip().is_unspecified() => SocketAddr::new(remote, listens.port()).to_string(),
-        Some(listens) => listens.to_string(),
-        None => hello.address().to_string(),
+    if hello.listens.ip().is_unspecified() {
+        return SocketAddr::new(remote, hello.listens.port()).to_string();
     }
+    hello.listens.to_string()
 }

@@ -1,4 +1,4 @@
-//! Asks other nodes for `/v1/status`, which every release answers even without a majority.
+//! Asks other nodes for `/v1/status`, which they answer even without a majority.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -46,9 +46,9 @@ impl Peers {
             if !knows_leader
                 && let Some(status) = self.status_at(id, &address).await
                 && !self.is_foreign(status.cluster_id.as_deref())
-                && let Some(members) = status.committed_members()
             {
-                self.replica.input(|replica, _| replica.on_members_report(id, status.commit_index, members));
+                self.replica
+                    .input(|replica, _| replica.on_members_report(id, status.commit_index, status.committed_members));
             }
         }
     }

@@ -79,7 +79,7 @@ impl Peers {
         if cluster_id.is_some() {
             self.replica.input(|replica, _| replica.on_established_peer(&identity));
         }
-        // An earlier release takes the name of a recovered cluster for a mistake in --cluster.
+        // A leftover node may run a release without `recover`, which takes the new name for a mistake in --cluster.
         self.own.identity.separation_from(&identity).unwrap_or(why)
     }
 
@@ -90,9 +90,9 @@ impl Peers {
             to,
             addresses: self.addresses(),
             cluster_id: self.cluster_id(),
-            committed: Some(committed),
-            instance: Some(self.own.instance.clone()),
-            listens: Some(self.own.listens),
+            committed,
+            instance: self.own.instance.clone(),
+            listens: self.own.listens,
         }
     }
 

@@ -10,7 +10,6 @@ use super::clients::{Clients, KEYS};
 use super::faults::{self, Faults};
 use super::network::Network;
 use super::operator::Operator;
-use super::releases::Release;
 use super::world::{Without, World, empty_folder};
 use super::{Checked, FAULT_TIME, MILLISECOND, NODES, SECOND, operate, settling};
 use crate::addons::server::IfExists;
@@ -155,7 +154,6 @@ fn check_recovery(
 struct Parked {
     folder: Memory,
     founders: u8,
-    release: Release,
     is_lost: bool,
     is_former: bool,
 }
@@ -167,7 +165,6 @@ impl Parked {
         let node = world.node(id);
         std::mem::swap(&mut self.folder, &mut node.folder);
         std::mem::swap(&mut self.founders, &mut node.founders);
-        std::mem::swap(&mut self.release, &mut node.release);
         std::mem::swap(&mut self.is_lost, &mut node.is_lost);
         std::mem::swap(&mut self.is_former, &mut node.is_former);
         node.is_foreign = node.is_former;
@@ -191,10 +188,9 @@ fn found_cluster(world: &mut World, recovery: Recovery, voters: NodeSet) -> Chec
             // `recover` has reported success, so all of it must be durable.
             folder = folder.after_power_cut(&world.dice);
         }
-        let mut parked = Parked { folder, founders: 0, release: Release::Current, is_lost: false, is_former: false };
+        let mut parked = Parked { folder, founders: 0, is_lost: false, is_former: false };
         world.node(id).is_former = true;
         parked.swap(world, id);
-        parked.release = world.dice.pick(&[parked.release, Release::WithoutTrailer]);
         former.push(parked);
     }
 

@@ -19,7 +19,6 @@ mod losses;
 mod mistakes;
 mod network;
 mod operator;
-mod releases;
 mod settling;
 mod stage;
 mod staged;
@@ -44,7 +43,6 @@ use histories::Histories;
 use losses::LOSSES;
 use mistakes::{CarelessOperator, MISTAKES};
 use operator::Operator;
-use releases::Release;
 use world::{Without, World};
 
 const NODES: u8 = 5;
@@ -127,18 +125,10 @@ fn run_carefully(world: &mut World, founders: u8) -> Checked {
     clients.judge(world)
 }
 
-/// Runs faults, clients and a careful operator until the time `end`. Some of the founders may be of an earlier release.
+/// Runs faults, clients and a careful operator until the time `end`.
 fn operate(world: &mut World, clients: &mut Clients, operator: &mut Operator, end: Duration) -> Checked {
     let mut faults = Faults::new(&world.dice);
     let pause = world.dice.millis(&[30, 200, 1000]);
-    let is_founding = world.now.is_zero();
-    if is_founding && world.dice.one_in(4) {
-        let earlier = world.dice.pick(&[Release::WithoutTrailer, Release::WithoutExtension]);
-        world.reach(format!("{earlier:?}"));
-        for node in &mut world.nodes {
-            node.release = world.dice.pick(&[earlier, Release::Current]);
-        }
-    }
     while world.now < end {
         world.step(10 * MILLISECOND)?;
         clients.act(world, Some(pause))?;
@@ -195,8 +185,8 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
         answer: ok, answer: value, answer: key exists, answer: key not found, answer: ID reused, answer: unavailable, \
         answer: unknown, repeated answer, operator: ok, operator: refused, operator: unavailable, operator: unfinished, \
         operator: unknown, torn write, refused greeting, stop: no storage space, stop: is damaged, stop: truncated, \
-        stop: is missing, stop: is an old copy, stop: was deleted, stop: has acknowledged entries, upgrade, \
-        WithoutTrailer, WithoutExtension, installs a snapshot, has a slow disk, waiting for its disk, the cluster ID";
+        stop: is missing, stop: is an old copy, stop: was deleted, stop: has acknowledged entries, \
+        installs a snapshot, has a slow disk, waiting for its disk, the cluster ID";
     let kinds = FAULTS.map(|it| format!("{it:?}")).into_iter().chain(LOSSES.map(|it| format!("{it:?}")));
     let expected = cases.split(", ").chain(DRILLS.map(|(name, _)| name)).map(String::from).chain(kinds).collect();
     let reached = run_until_reached(Operation::Careful, SEEDS, &expected);

@@ -11,7 +11,6 @@ use tokio::sync::oneshot::{self, error::TryRecvError};
 
 use super::clients::kind;
 use super::losses::{LOSSES, Loss};
-use super::releases::Release;
 use super::world::World;
 use super::{Checked, NODES};
 use crate::addons::server::tests::Dice;
@@ -24,8 +23,6 @@ pub(super) enum Task {
     /// Asks only once, and takes any answer.
     Try(Goal),
     Snapshot(NodeId),
-    /// Restarts the node with the current release.
-    Upgrade(NodeId),
     Join(NodeId),
     End(NodeId),
     Backup(NodeId),
@@ -93,14 +90,9 @@ impl Operator {
         let is_candidate = |id: &NodeId| self.voters.len() >= 3 || !self.voters.contains(*id) || dice.one_in(2);
         let id = dice.pick(&NodeId::all(NODES).filter(is_candidate).collect::<Vec<_>>());
         let is_member = self.voters.or(self.learners).contains(id);
-        let is_outdated = world.nodes[id.index()].release != Release::Current;
-        // Release 0.1.2 has no safeguards for names that are used again, so the operator upgrades it first.
-        let may_change_members = world.nodes.iter().all(|node| node.release != Release::WithoutTrailer);
         match dice.below(10) {
             0 => vec![Task::Try(Goal::Leader(id))],
             1 => vec![Task::Snapshot(id)],
-            2..4 if is_outdated => vec![Task::Upgrade(id)],
-            _ if !may_change_members => Vec::new(),
             // A node that was removed may come back with its folder.
             _ if !is_member => {
                 let start = (!self.wanted.contains(id) || dice.one_in(2)).then_some(Task::Join(id));
@@ -133,11 +125,6 @@ impl Operator {
             Task::Snapshot(id) => {
                 self.answer = Some(world.ask(id, |replica, reply, _| replica.take_snapshot(reply)));
                 return Ok(());
-            }
-            Task::Upgrade(id) => {
-                world.reach("upgrade");
-                world.node(id).release = Release::Current;
-                world.kill(id);
             }
             Task::Join(id) => {
                 self.wanted = self.wanted.with(id);

@@ -5,7 +5,7 @@ use super::stage::{N1, N2, N3, N4, Stage, last_index, set, settings};
 use super::world::{Without, World};
 use super::{Checked, MILLISECOND, NODES, SECOND};
 use crate::addons::server::tests::Dice;
-use crate::addons::server::tests::formats::frames;
+use crate::addons::server::tests::formats::{NO_DIGESTS, frames, packet_of};
 use crate::addons::server::wire::{Frame, Trailer};
 use crate::addons::server::{Goal, Packet, RequestError, Settings};
 use crate::kv::Command;
@@ -135,8 +135,8 @@ fn late_news_of_a_lost_log_does_not_stop_the_node_that_has_replaced_it() {
     let mut stage = Stage::new(settings(), Without::Nothing, N1);
     let news = |world: &World| {
         let leader = &world.replica(N1).unwrap().core;
-        let trailer = Some(Trailer { cluster_id: None, commit: leader.commit() });
-        Packet { frame: Frame::LogLost(leader.term(), LogIndex(1000)), trailer, extension: None }
+        let trailer = Trailer { cluster_id: None, commit: leader.commit() };
+        Packet { frame: Frame::LogLost(leader.term(), LogIndex(1000)), trailer, extension: NO_DIGESTS }
     };
     let late = news(&stage.world);
     stage.reach(N1, Goal::Removed(N3));
@@ -245,9 +245,7 @@ fn no_frame_makes_a_replica_panic_or_spoils_its_folder() {
             let from = NodeId(dice.pick(&[next_member, other_member, next_member, non_member]));
             let forged: Vec<_> = (0..dice.below(4)).map(|_| all.swap_remove(dice.below(all.len()))).collect();
             drop(world.ask(to, move |replica, _, now| {
-                forged
-                    .into_iter()
-                    .for_each(|frame| replica.deliver(from, Packet { frame, trailer: None, extension: None }, now));
+                forged.into_iter().for_each(|frame| replica.deliver(from, packet_of(frame), now));
                 drop(replica.metrics(now));
             }));
             world.run_for(world.dice.millis(&[1, 40])).unwrap();

@@ -6,8 +6,9 @@ use super::SECOND;
 use super::mistakes::check_agreement;
 use super::stage::{N1, N2, N3, N4, Stage, set, settings};
 use super::world::Without;
+use crate::addons::server::tests::formats::packet_of;
 use crate::addons::server::wire::{Frame, Prefix};
-use crate::addons::server::{Batch, Folder, Goal, Packet, RequestError};
+use crate::addons::server::{Batch, Folder, Goal, RequestError};
 use crate::raft::{Log, Write};
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
@@ -195,7 +196,7 @@ fn late_news_of_a_different_log_does_not_stop_a_node_that_has_another_one() {
     let own = Prefix::of(core.log(), LogIndex(2)).unwrap();
     let former = Prefix { digest: !own.digest, ..own };
     let stops = [former, own].map(|prefix| {
-        let packet = Packet { frame: Frame::LogDiffers(term, prefix), trailer: None, extension: None };
+        let packet = packet_of(Frame::LogDiffers(term, prefix));
         drop(stage.world.ask(N3, |replica, _, now| replica.deliver(N1, packet, now)));
         stage.world.run_for(SECOND).is_err()
     });

@@ -9,13 +9,13 @@ use tokio::sync::oneshot::{self, error::TryRecvError};
 use super::checker::{Checker, check_size};
 use super::histories::Histories;
 use super::network::Network;
-use super::releases::Release;
 use super::{Checked, MILLISECOND, NODES};
 use crate::addons::server::identity::Facts;
 use crate::addons::server::joining::JoinPoint;
 use crate::addons::server::snapshots::{SnapshotJob, TakenSnapshot};
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::folder::{CLUSTER, Memory};
+use crate::addons::server::tests::formats::NO_DIGESTS;
 use crate::addons::server::{
     Batch, ClientResult, Flushed, Folder, Identity, Packet, QUIET_TIME, Replica, Reply, RequestError, Settings, Storage,
 };
@@ -45,7 +45,7 @@ pub(super) enum Without {
     PresenceCheck,
     AgeOfGoals,
     Digests,
-    /// A recovered cluster gets a new ID, but keeps its name.
+    /// A recovered cluster gets a new ID, but keeps its name. The former nodes know no ID, as with release 0.1.2.
     NewName,
     /// The log is opened without `O_APPEND`.
     Append,
@@ -54,18 +54,19 @@ pub(super) enum Without {
 }
 
 impl Without {
-    /// Removes from a packet what the missing safeguard would need.
-    fn weaken(self, packet: &mut Packet) {
-        let Some(trailer) = &mut packet.trailer else { return };
-        match self {
-            // The digests would catch most of what the ID is there to prevent, so they go, too.
-            Without::ClusterId => {
-                trailer.cluster_id = None;
-                packet.extension = None;
-            }
-            Without::AgeOfGoals => trailer.commit = LogIndex(u64::MAX),
-            Without::Digests => packet.extension = None,
-            _ => {}
+    /// Removes from a packet what the missing safeguard would need. `involves_former` says whether its sender or its
+    /// receiver belongs to the cluster from which the current one was recovered.
+    fn weaken(self, packet: &mut Packet, involves_former: bool) {
+        let lacks_cluster_id = self == Without::ClusterId || (self == Without::NewName && involves_former);
+        if lacks_cluster_id {
+            packet.trailer.cluster_id = None;
+        }
+        // The digests would catch most of what the ID is there to prevent, so they go with it.
+        if lacks_cluster_id || self == Without::Digests {
+            packet.extension = NO_DIGESTS;
+        }
+        if self == Without::AgeOfGoals {
+            packet.trailer.commit = LogIndex(u64::MAX);
         }
     }
 }
@@ -89,7 +90,6 @@ pub(super) struct Node {
     pub backup: Memory,
     /// For an empty folder. Zero stands for `--join`.
     pub founders: u8,
-    pub release: Release,
     pub process: Option<Process>,
     /// Counts the starts, so that no event of an earlier process happens to this one.
     starts: u64,
@@ -165,7 +165,6 @@ impl World {
             folder: empty_folder(without),
             backup: empty_folder(without),
             founders,
-            release: Release::Current,
             process: None,
             starts: 0,
             stopped: None,
@@ -391,14 +390,14 @@ impl World {
 
     /// Returns why the node stops.
     fn handle(&mut self, id: NodeId, event: Event) -> Result<(), String> {
+        let is_from_former = matches!(&event, Event::Frame(from, _) if self.nodes[from.node.index()].is_former);
         let node = &mut self.nodes[id.index()];
         let now = node.clock + self.now;
         let process = node.process.as_mut().unwrap();
         match event {
             Event::Frame(from, bytes) if process.storage.files.identity.admit(&from, id).is_ok() => {
                 let mut packet = Packet::from_record(&bytes).unwrap();
-                node.release.drop_unknown_parts(&mut packet);
-                self.without.weaken(&mut packet);
+                self.without.weaken(&mut packet, is_from_former || node.is_former);
                 process.replica.deliver(from.node, packet, now);
             }
             Event::Frame(..) => self.reach("refused greeting"),
@@ -454,7 +453,6 @@ impl World {
         let node = &mut self.nodes[id.index()];
         let now = node.clock + self.now;
         let is_foreign = node.is_foreign;
-        let release = node.release;
         let sync_time = self.dice.about(node.sync_time);
         let process = node.process.as_mut().unwrap();
         let (output, next) = process.replica.advance(now);
@@ -480,8 +478,7 @@ impl World {
         if let Some(job) = output.snapshot {
             self.schedule(id, self.dice.millis(&[1, 20, 300]), Event::Snapshot(job));
         }
-        for (to, mut packet) in output.packets.into_iter().filter(|(to, _)| to.0 <= NODES) {
-            release.drop_unknown_parts(&mut packet);
+        for (to, packet) in output.packets.into_iter().filter(|(to, _)| to.0 <= NODES) {
             if !is_foreign && let Some(checker) = &mut self.checker {
                 checker.sent(id, to, &packet.frame)?;
                 check_size(&packet.frame, &self.settings.config)?;
