@@ -22,8 +22,8 @@ pub(super) use notice;
 
 impl_part!(usize => |number| Value::Number(*number as u64));
 
-/// What an English text beside it says, as data for translations. Kinds and values can change with any release, and
-/// earlier releases send none, so a page falls back to the English.
+/// What an English text beside it says, as data for translations. Kinds and values can change with any release, so a
+/// page falls back to the English for a kind that it doesn't know.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct TextKind {

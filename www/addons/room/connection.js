@@ -26,7 +26,6 @@ import { unpackScene } from './unpack-scene.js';
 /** @import { RoomScene, SavedRun, Tally, You } from './protocol.js' */
 
 const PROTOCOL = 'raft-room-1';
-const NOTHING_HIDDEN = { title: false, verdicts: false, roles: false };
 /** After these, another attempt would end in the same way, or push out the user's other tab. */
 const FINAL_REASONS = ['no-room', 'wrong-key', 'version', 'replaced'];
 /**
@@ -228,8 +227,7 @@ export class Connection {
       }
       case 'room':
         this.#isCatchingUp = false;
-        // After a rollback, this page may reconnect to a room server of a release that hides nothing.
-        this.room = { ...this.program, ...message, hidden: message.hidden ?? NOTHING_HIDDEN };
+        this.room = { ...this.program, ...message };
         break;
       default:
         Object.assign(this, { [message.type]: message });

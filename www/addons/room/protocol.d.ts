@@ -552,8 +552,8 @@ export interface TeamTally {
   decided: number;
 }
 
-/** What an English text beside it says, as data for translations. Kinds and values can change with any release, and
- * earlier releases send none, so a page falls back to the English. */
+/** What an English text beside it says, as data for translations. Kinds and values can change with any release, so a
+ * page falls back to the English for a kind that it doesn't know. */
 export interface TextKind {
   /** Selects the sentence: `room.poll-closed`, or the kind of a step's refusal. */
   kind: string;

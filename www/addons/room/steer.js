@@ -82,7 +82,7 @@ class StartPage {
       this.#draw();
     };
     const { tag } = this.#actions.language;
-    const warnings = overview.warnings.map((text, at) => serverText(overview.warningKinds?.[at], tag) ?? text);
+    const warnings = overview.warnings.map((text, at) => serverText(overview.warningKinds[at], tag) ?? text);
     return html`${warnings.map((text) => html`<p class="warning" role="alert">${withCode(text)}</p>`)}
       <div class="columns">
         <section class="rooms" aria-labelledby="rooms-title" ?hidden=${overview.rooms.length === 0}>

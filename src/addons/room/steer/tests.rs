@@ -23,13 +23,15 @@ fn room(code: &str, requests: u64) -> Value {
             { "id": "c1", "requests": requests, "answered": requests, "mean": 32_000, "deviation": 16_500, "latest": latest },
             { "id": "c2", "requests": 0, "answered": 0, "latest": [] },
         ],
+        "otherRuns": [],
     })
 }
 
 fn overview(rooms: &[Value], warnings: &[&str]) -> News {
     let revisions = [1, 2].map(|number| json!({ "revision": number, "id": format!("id{number}"), "title": "Intro" }));
+    let kinds = vec![json!({ "kind": "any", "values": {} }); warnings.len()];
     let overview = json!({
-        "rooms": rooms, "warnings": warnings,
+        "rooms": rooms, "warnings": warnings, "warningKinds": kinds,
         "definitions": [{ "name": "intro", "kind": "lecture", "state": "running", "revisions": revisions }],
         "shipped": [{ "name": "split_vote", "kind": "scenario", "title": "A split vote" }],
     });

@@ -210,7 +210,6 @@ pub(crate) struct MessageContent {
     /// Each with its name and its value.
     pub fields: Vec<(String, String)>,
     /// What the label says, or else each field, for translations.
-    #[serde(default)]
     #[cfg_attr(test, ts(as = "Vec<Vec<crate::protocol::view::Phrase>>"))]
     pub phrases: Vec<serde_json::Value>,
 }

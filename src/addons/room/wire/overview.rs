@@ -19,7 +19,7 @@ pub(crate) struct Overview {
     /// Such as a damaged file that was set aside.
     pub warnings: Vec<String>,
     /// One for each warning.
-    #[serde(default, rename = "warningKinds")]
+    #[serde(rename = "warningKinds")]
     pub warning_kinds: Vec<TextKind>,
 }
 
@@ -115,7 +115,7 @@ pub(crate) struct RoomSummary {
     pub steps: Vec<InjectedStep>,
     pub clients: Vec<ClientSummary>,
     /// The parts in their order, and then the cluster of the class.
-    #[serde(default, rename = "otherRuns")]
+    #[serde(rename = "otherRuns")]
     pub other_runs: Vec<RunSummary>,
 }
 

@@ -47,8 +47,7 @@ test('each room has the program that came once', (t) => {
   const connection = page.connect();
   page.socket.greet();
   page.socket.push({ type: 'program', title: 'Raft' }, { type: 'room', part: 1 }, { type: 'room', part: 2 });
-  const hidden = { title: false, verdicts: false, roles: false };
-  assert.deepEqual(connection.room, { type: 'room', title: 'Raft', part: 2, hidden });
+  assert.deepEqual(connection.room, { type: 'room', title: 'Raft', part: 2 });
 });
 
 test('the pause between attempts doubles up to a limit, has a random part, and starts again after a success', (t) => {

@@ -31,17 +31,17 @@ test('a step that the simulation rejects is translated as on the stage', needs('
   assert.equal(errorText(error, german), 'n1 ist schon Leader');
 });
 
-for (const [release, errorKind] of [
-  ['an earlier', undefined],
-  ['a later', { kind: 'room.new-rule', values: {} }],
+for (const [description, errorKind] of [
+  ['without a kind', undefined],
+  ['of an unknown kind', { kind: 'room.new-rule', values: {} }],
 ]) {
-  test(`an error from ${release} release stays English`, async (t) => {
+  test(`an error ${description} stays English`, async (t) => {
     const error = await rejectionBy(t, { error: 'this question is closed', errorKind });
     assert.equal(errorText(error, german), 'this question is closed');
   });
 }
 
-test('a message from an earlier release stays English', () => {
+test('a message without kinds stays English', () => {
   const message = { at: 0, from: 'n1', to: 'n2', text: 'Ping: term 1', fate: 'on its way' };
   assert.deepEqual(messageCells(message, 'de').slice(1), ['n1 → n2', 'Ping: term 1', 'on its way']);
 });
