@@ -11,20 +11,6 @@ test('Copy takes only the commands of a terminal session', async ({ page }) => {
   expect(await page.evaluate(() => window.copied)).toBe('raft-playground why rejoin.toml changes');
 });
 
-test('an old link leads to the section in its new place, and Back leaves it again', async ({ page }) => {
-  await page.goto('/docs/');
-  await page.goto('/docs/page.html#keyboard');
-  await expect(page).toHaveURL(/page\/reference.html#keyboard-shortcuts$/);
-  await expect(page.getByRole('heading', { name: 'Keyboard shortcuts' })).toBeInViewport();
-  await page.goBack();
-  await expect(page).toHaveURL(/docs\/$/);
-
-  await page.goto('/docs/install.html');
-  await expect(page.getByText('This section has moved').first()).toBeHidden();
-  await page.goto('/docs/install.html#what-has-run-where');
-  await expect(page.getByRole('heading', { name: 'Platform support' })).toBeInViewport();
-});
-
 test('on a phone the lists fold, and the page follows the stored theme', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.addInitScript(() => (localStorage['raft-playground.theme'] = 'dark'));

@@ -4,7 +4,6 @@ import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { parentOf, readGroups } from './manual-contents.mjs';
-import { redirectsOf } from './manual-redirects.mjs';
 import { htmlOf, sectionsOf } from './manual-text.mjs';
 import { findRepository } from '../shared/repository.mjs';
 import { withSearch } from '../shared/search-field.mjs';
@@ -83,21 +82,6 @@ function onThisPage({ sections }) {
 }
 
 /**
- * A note for each section that has moved. It shows only if the URL names it, and the page's script follows its link.
- *
- * @param {Manual} manual
- * @param {string} from the source of the page
- */
-function movedNotes({ pages }, from) {
-  const notes = redirectsOf(from, pages).map(({ oldAnchor, source, anchor, heading }) => {
-    const page = source === from ? '' : wayTo(from, pageOf(source));
-    const link = `<a href="${page}#${anchor}">${escapeXml(heading)}</a>`;
-    return `<p class="moved" id="${oldAnchor}">This section has moved to ${link}.</p>\n`;
-  });
-  return notes.join('');
-}
-
-/**
  * What the README says first, and a card for each reader.
  *
  * @param {Manual} manual
@@ -146,7 +130,7 @@ function textPage(manual, page) {
   const group = groups.find(({ entries }) => entries.some((entry) => entry.source === parentOf(source)));
   const text = htmlOf(markdown, `${wayTo(source, '.')}/`, correct).replace('</h1>', (end) => end + onThisPage(page));
   const [{ heading: title, lines }] = sections;
-  const content = `${movedNotes(manual, source)}<p class="quiet">${escapeXml(group?.name)}</p>\n${text}`;
+  const content = `<p class="quiet">${escapeXml(group?.name)}</p>\n${text}`;
   return { source, title, description: lines[0], content };
 }
 

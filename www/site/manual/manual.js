@@ -1,5 +1,4 @@
-// The script of the manual; tools/manual/manual.mjs makes the pages. Without it, they lack the buttons that copy,
-// and an old link needs one more click.
+// The script of the manual; tools/manual/manual.mjs makes the pages. Without it, they lack the buttons that copy.
 
 import { copyText } from '../../core/widgets/clipboard.js';
 
@@ -28,13 +27,5 @@ function revealCurrentPage(sidebar) {
   if (current) sidebar.scrollTop = current.offsetTop - 0.75 * sidebar.clientHeight;
 }
 
-/** Replaces the history entry, so that Back doesn't return to the old URL and redirect again. */
-function followMovedSection() {
-  const link = document.getElementById(location.hash.slice(1))?.closest('.moved')?.querySelector('a');
-  if (link) location.replace(link.href);
-}
-
-followMovedSection();
-addEventListener('hashchange', followMovedSection);
 revealCurrentPage(/** @type {HTMLElement} */ (document.querySelector('.sidebar')));
 document.querySelectorAll('.code').forEach(addCopyButton);
