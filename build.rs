@@ -59,13 +59,6 @@ fn source(root: &Path) -> String {
     if ["Cargo.toml.orig", ".cargo-ok"].iter().any(|mark| root.join(mark).exists()) {
         include_folder(root, "", is_source, &mut files);
     }
-
-    // A packed crate leaves this copy out, to stay within the size limit of crates.io.
-    let original = root.join("dist/fast_bg.wasm");
-    let copy = "dist/all_protocols_bg.wasm";
-    if !files.is_empty() && original.exists() && !root.join(copy).exists() {
-        write!(files, "({copy:?}, include_bytes!({original:?})), ").expect("a string");
-    }
     format!("&[{files}]")
 }
 

@@ -44,8 +44,8 @@ test('the installed program shows the stage, the Lab, the lessons and the elemen
   await page.locator('raft-playground').first().scrollIntoViewIfNeeded();
   await expect(page.locator('raft-playground .stage').first()).toBeVisible();
   assert.deepEqual(missing, []);
-  // The packed crate lacks this file.
-  await WebAssembly.compileStreaming(fetch(`${url}all_protocols_bg.wasm`));
+  // Only workers load this file, so the pages above would not miss it.
+  await WebAssembly.compileStreaming(fetch(`${url}fast_bg.wasm`));
   await cleanUp();
 });
 

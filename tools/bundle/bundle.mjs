@@ -338,18 +338,6 @@ async function bundleCourseScripts(from, to, options) {
   }
 }
 
-/**
- * Programs written against a release import `all_protocols.js`, and some host only that file and its wasm. So both are
- * whole copies of the workers' package. No page of ours loads them.
- *
- * @param {string} folder with the built files
- */
-async function copyAllProtocols(folder) {
-  const script = await readBuilt(join(folder, 'fast.js'));
-  await writeFile(join(folder, 'all_protocols.js'), script.replace('fast_bg.wasm', 'all_protocols_bg.wasm'));
-  await cp(join(folder, 'fast_bg.wasm'), join(folder, 'all_protocols_bg.wasm'));
-}
-
 /** The pages of a room, by the name of their script. */
 const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.html' };
 
@@ -545,10 +533,7 @@ export async function bundle(from, to, development) {
 
     const template = await readFile(join(from, 'shell/startup/index.html'), 'utf8');
     let page = await withFirstScreen(template, sources, fresh, { hasRecordings: !isDevelopment });
-    if (!development) {
-      await copyAllProtocols(fresh);
-      page = page.replace('<!-- preload -->', () => preloads(metafile, firstScripts(from), fresh));
-    }
+    if (!development) page = page.replace('<!-- preload -->', () => preloads(metafile, firstScripts(from), fresh));
     page = addPolicy(withPreview(page), 'index.html');
     await writeFile(join(fresh, 'index.html'), development ? page : await withFirstPaint(page, fresh));
     await copySourceFiles(join(from, 'teaching/lecture/lectures'), join(fresh, 'lectures'), '.toml');

@@ -8,6 +8,8 @@ import { originalOf, planSite } from './file-plan.mjs';
 
 /** What the service workers of those releases did not list. */
 const UNLISTED = /^(room\/|cluster\/|all_protocols)|^s\/.*\.(png|json)$|^(404\.html|service-worker\.js|.*\.zip)$/;
+/** What those releases built, and today's plan lacks. */
+const DISCONTINUED = ['all_protocols.js', 'all_protocols_bg.wasm'];
 /** What a site has beyond dist/. */
 const ONLY_IN_SITE =
   /^(s\/|pack-|reload-offer\.)|^(404\.html|_headers|(open-story|register-worker|service-worker)\.js|.*\.zip)$/;
@@ -42,7 +44,8 @@ export async function findEarlierBuild(folder, names) {
   const { hasFile } = await planSite();
   // A name alone proves too little: `notes-SEMESTER.js` looks like a chunk.
   const chunks = new Set(names.filter((name) => CHUNK.test(name) && MINIFIED_MODULE.test(textOf(name))));
-  const hasOurName = (/** @type {string} */ name) => hasFile(name) || chunks.has(originalOf(name));
+  const hasOurName = (/** @type {string} */ name) =>
+    hasFile(name) || chunks.has(originalOf(name)) || DISCONTINUED.includes(originalOf(name));
 
   const [, list] = /^self\.files = (\{[^}]*\});/.exec(textOf('service-worker.js')) ?? [];
   if (list) {

@@ -57,7 +57,7 @@ export async function planSite() {
     '(latest-view|package-files|open-story|register-worker|service-worker).js',
     'reload-offer.(js|css)',
     'pack-[0-9a-f]{16}.json',
-    '(raft|fast|all_protocols)(.js|_bg.wasm)',
+    '(raft|fast)(.js|_bg.wasm)',
     `(first-screen|front|offers)-${language}.json`,
     'LICENSES.txt|_headers|raft-playground.zip',
     'cluster/(index.html|cluster.js|cluster.css)',

@@ -12,9 +12,6 @@ import { planDownloads, readOfflineFiles } from './offline-files.mjs';
 
 const SOURCES = 'www/site/pages';
 
-/** Only other people's programs load this copy of the workers' package, so no visitor stores it. */
-const UNCACHED = /^all_protocols/;
-
 /** The stored pages that a visitor reads. A figure in a frame is part of someone else's page. */
 const OFFERS_RELOAD = /^(index|test|(stories|teach|learn|docs)\/.*)\.html$/;
 
@@ -69,7 +66,7 @@ export async function registerServiceWorker(folder) {
  * @param {{ answer: number, files: number }} [patience] see the worker; tests must not depend on their speed
  */
 export async function addServiceWorker(folder, patience = { answer: 3000, files: 20_000 }) {
-  const files = (await readOfflineFiles(folder)).filter(({ name }) => !UNCACHED.test(name));
+  const files = await readOfflineFiles(folder);
   const downloads = planDownloads(files);
   const packs = downloads.flatMap(({ pack }) => pack ?? []);
   for (const { name, bytes } of packs) await writeFile(join(folder, name), bytes);

@@ -95,7 +95,6 @@ function headers(index) {
     '/chunks/*': ['Cache-Control: public, max-age=31536000, immutable'],
     '/raft_bg.wasm': ['Content-Type: application/wasm'],
     '/fast_bg.wasm': ['Content-Type: application/wasm'],
-    '/all_protocols_bg.wasm': ['Content-Type: application/wasm'],
   };
   return Object.entries(rules)
     .map(([path, lines]) => `${path}\n${lines.map((line) => `  ${line}\n`).join('')}`)

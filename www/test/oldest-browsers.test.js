@@ -136,7 +136,7 @@ test('the wasm uses no newer feature', () => {
     'nontrapping-fptoint': 'non-trapping-float-to-int-conversions',
     'sign-ext': 'sign-extension-operations',
   };
-  for (const file of ['raft_bg.wasm', 'fast_bg.wasm', 'all_protocols_bg.wasm']) {
+  for (const file of ['raft_bg.wasm', 'fast_bg.wasm']) {
     const [section] = WebAssembly.Module.customSections(
       new WebAssembly.Module(readFileSync(`dist/${file}`)),
       'target_features',

@@ -56,6 +56,7 @@ function earlierSite() {
     'service-worker.js': `self.files = ${JSON.stringify(checksums, undefined, 1)};\n`,
     '404.html': 'Not found',
     'room/team-BBBBBBBB.js': 'var a;export{a};',
+    'all_protocols_bg.wasm': 'wasm',
   };
   for (const [name, text] of Object.entries(files)) files[`${name}.gz`] = gzipSync(text);
   return { ...files, 'chunk-AAAAAAAA.js.map': '{}', _headers: '/*\n  Access-Control-Allow-Origin: *\n' };
@@ -129,7 +130,7 @@ test('a build that was interrupted while it wrote can be repeated', async (t) =>
 });
 
 test('a site or a dist/ of an earlier release is rebuilt, and keeps what the user has added', async (t) => {
-  const scripts = { 'main.js': 'old', 'chunk-AAAAAAAA.js': 'var a;export{a};' };
+  const scripts = { 'main.js': 'old', 'all_protocols.js': 'old', 'chunk-AAAAAAAA.js': 'var a;export{a};' };
   for (const earlier of [earlierSite(), { 'index.html': PAGE, 'raft_bg.wasm': '', ...scripts }]) {
     const folder = folderWith(t, { ...earlier, ...OWN });
     await check(folder);
