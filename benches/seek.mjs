@@ -55,10 +55,10 @@ function report(metric, ours, peer) {
  * @param {{ traffic: boolean, seconds: number, seeks: number }} options
  */
 function measure({ traffic, seconds, seeks }) {
-  const { session, wasm } = /** @type {any} */ (window).raftPlayground;
+  const { session } = /** @type {any} */ (window).raftPlayground;
+  const { Playground, memory } = session.wasm;
   session.close();
-  const readMemory = () => wasm.memory.buffer.byteLength;
-  const Playground = wasm.coreClass();
+  const readMemory = () => memory.buffer.byteLength;
   const run = new Playground({ seed: 1, traffic });
   const travel = (/** @type {string} */ goal, /** @type {number} */ value) => {
     run.start_seek(goal, value);

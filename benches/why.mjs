@@ -83,7 +83,7 @@ try {
  * @param {{ cases: Case[], repeats: number }} options
  */
 function measure({ cases, repeats }) {
-  const Playground = /** @type {any} */ (window).raftPlayground.wasm.coreClass();
+  const { Playground } = /** @type {any} */ (window).raftPlayground.session.wasm;
   return cases.map(({ name, text, question }) => {
     let [time, isBudgetSpent] = [Infinity, false];
     for (let repeat = 0; repeat < repeats; repeat++) {

@@ -1,4 +1,5 @@
-// Checks the arguments of `raft-playground/sim`. What an earlier release ignored gets a warning, and not an error.
+// Checks the arguments of `raft-playground/sim`. One that can be ignored gets a warning instead of an error, because
+// calls such as `settings.map(createCluster)` pass extra ones.
 
 /** @typedef {import('../tools/npm/sim.js').NewRequest} NewRequest */
 
@@ -57,8 +58,7 @@ export function readWasmUrl(options) {
 }
 
 /**
- * In a scenario file, `requests_per_client` turns traffic on. Here it can't, because released programs would get other
- * runs.
+ * In a scenario file, `requests_per_client` turns traffic on. Here only `traffic` does, which is easy to miss.
  *
  * @param {object} settings valid ones
  */

@@ -95,7 +95,7 @@ describe('a protocol of your own', () => {
     await expect(page).not.toHaveURL(before);
     await waitUntilReady(page);
     const texts = await page.evaluate(() => {
-      const Playground = /** @type {any} */ (window).raftPlayground.wasm.coreClass();
+      const { Playground } = /** @type {any} */ (window).raftPlayground.session.wasm;
       return Array.from({ length: 3000 }, () => {
         const run = new Playground({ protocol: 'hello', num_nodes: 4 });
         for (const from of [2, 3, 4]) run.apply(`deliver n${from}->n1#1`);

@@ -103,7 +103,7 @@ test('after a panic there is a report, and the cluster can start again', async (
   await press(page, '2', 'x');
   await expect.poll(async () => (await readView(page, 'nodes'))[1].up).toBe(false);
   await page.evaluate(() => {
-    const Playground = window.raftPlayground.wasm.coreClass();
+    const { Playground } = window.raftPlayground.session.wasm;
     const { prototype } = Playground;
     const { start_seek: original } = prototype;
     prototype.start_seek = () => {

@@ -26,9 +26,9 @@ figure.addEventListener('ready', async () => {
 figure.addEventListener('cluster-event', ({ detail }) => detail.kind satisfies string);
 // @ts-expect-error Nothing may be selected.
 figure.addEventListener('selected', ({ detail }) => detail.kind);
-figure.removeEventListener('told', ({ detail }) => detail.weight === 'turn');
+figure.removeEventListener('cluster-event', ({ detail }) => detail.weight === 'key');
 
-// What compiled with the types of 0.1.2.
+// The element's own events don't get in the way of the DOM's types.
 document.addEventListener('scene', ({ detail }) => detail satisfies Scene);
 figure.addEventListener('click', ({ clientX }) => clientX);
 figure.addEventListener('ready', (event: Event) => event.type);

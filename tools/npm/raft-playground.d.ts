@@ -117,8 +117,6 @@ export interface FigureEventMap {
   'cluster-event': CustomEvent<LoggedEvent>;
   /** In the Lab: the reader has selected something, or nothing. */
   selected: CustomEvent<Selected | null>;
-  /** @deprecated Like `cluster-event`, but also from a live cluster on the stage. */
-  told: CustomEvent<Omit<LoggedEvent, 'weight'> & { weight: 'detail' | 'story' | 'turn' }>;
 }
 
 /** Why a call failed, as a sentence. Undefined if it worked, and empty if it was cancelled or had nowhere to go. */

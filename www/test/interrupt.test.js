@@ -2,8 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { sendTold } from '../core/session/compat.js';
-import { RUN } from '../shell/front-page/run.js';
 import { frameOf } from '../views/stage/frame.js';
 import { shippedScenarios } from './shipped-scenarios.js';
 import { openStage, textOf } from './stories.js';
@@ -192,26 +190,4 @@ test('a seek from outside into a known scene goes to that scene, and keeps the l
   assert.deepEqual([scenes.current, scenes.step, session.view.steps], [scene, step, step]);
   await move(() => scenes.next());
   assert.equal(scenes.current, later);
-});
-
-test('following the picture repeats no `told` event, and an action tells its own', async () => {
-  const stage = await openStage(RUN);
-  const told = [];
-  stage.app.playhead = {
-    get isInsideScene() {
-      return stage.scenes.isInsideScene;
-    },
-    act: (change) => change(),
-  };
-  sendTold(stage.app, (_, event) => told.push(event), true);
-  await stage.move(() => stage.scenes.idle());
-  const count = told.length;
-  const { frames } = stage.scenes.current;
-  for (const { step } of frames) stage.scenes.moveTo(step);
-  assert.equal(told.length, count);
-  await actAt(stage, frames[1].step, 'crash n3');
-  assert.deepEqual(
-    told.slice(count).map(({ kind }) => kind),
-    ['crashed'],
-  );
 });

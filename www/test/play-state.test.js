@@ -1,15 +1,9 @@
-// The states of play and pause, and the names under which releases offered them to scripts.
+// The states of play and pause.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { addOldStageMembers } from '../core/session/compat.js';
-import { SvgRenderer } from '../core/widgets/svg.js';
 import { PlayState } from '../views/story/play-state.js';
-import { openLive } from './paused-player.js';
-import { textOf } from './stories.js';
-
-SvgRenderer.prototype.render = () => {};
 
 const EVENTS = {
   playAll: (state) => state.play('all'),
@@ -97,25 +91,4 @@ test('Play survives an earlier seek only until the stage has caught up or stoppe
     state[end]();
     assert.equal(state.survivesSeek, false, end);
   }
-});
-
-test('the members that `raftPlayground.stage` had in releases keep their meaning', async (t) => {
-  const stage = await openLive(t, textOf('election'));
-  addOldStageMembers(stage);
-  const methods = `next nextScene back previousScene step goTo showScene goToStep stepEvent askAfter
-    play pause freeze resume togglePlay skipReading tellUpTo`;
-  for (const name of methods.split(/\s+/)) assert.equal(typeof stage[name], 'function', name);
-  for (const name of ['isRunning', 'isOver', 'keepsRunning', 'sessionFollows', 'tellsEvent'])
-    assert.equal(stage[name], false, name);
-
-  await stage.goTo(2);
-  assert.deepEqual([stage.scenes.number, stage.frameForActions], [2, stage.frame]);
-  stage.play();
-  assert.deepEqual([stage.isPlaying, stage.isPaused], [true, false]);
-  stage.pause();
-  assert.deepEqual([stage.isPlaying, stage.isPaused], [false, false]);
-  stage.freeze();
-  assert.deepEqual([stage.isPlaying, stage.isPaused], [false, true]);
-  stage.keepsRunning = true;
-  assert.ok(stage.playback.keepsRunning);
 });

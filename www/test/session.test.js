@@ -201,7 +201,7 @@ test('after a panic there is a report, and another run can start', async () => {
   assert.equal(app.session.failure, undefined);
 });
 
-test('each way in which an action can end has its own result, and the released methods convert it', async () => {
+test('each way in which an action can end has its own result, and the public methods convert it', async () => {
   const session = new Session(wasm, {});
   const actions = Session.withResults(session);
   const replaced = [actions.start({}), session.open('seed = 2')];

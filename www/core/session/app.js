@@ -63,7 +63,6 @@ const settingStep = ([name, value]) =>
  * views/story/playhead.js closes that gap.
  *
  * @typedef {object} Playhead
- * @property {boolean} isInsideScene whether the session has gone back to follow the picture
  * @property {() => void} alignSession brings the session to the step on screen
  * @property {<T>(change: () => T) => T} act changes the run at that step
  * @property {(work: unknown) => void} holdFor keeps the picture still until the work is done and no menu or dialog is

@@ -6,7 +6,6 @@
 
 import { findLeader } from '../model/selectors.js';
 import { nextSpeed } from './clock.js';
-import { SessionPlayer } from './session-player.js';
 import { sessionTexts } from './texts.js';
 
 /** @typedef {import('./app.js').App} App */
@@ -19,9 +18,6 @@ import { sessionTexts } from './texts.js';
 
 /** @param {App} app */
 const textsOf = ({ language }) => sessionTexts(language.tag);
-
-/** @param {App} app */
-const playerOf = ({ player, language }) => SessionPlayer.inLanguage(player, language.tag);
 
 /**
  * @param {App} app
@@ -50,18 +46,18 @@ const showInLab = (app, panel) => (app.show(panel) ? undefined : textsOf(app).co
 export const COMMANDS = {
   play: ({ player }) => player.toggle(),
   'play-backwards': ({ player }) => player.toggleBackwards(),
-  'next-event': (app) => playerOf(app).nextEvent(),
-  'previous-event': (app) => playerOf(app).previousEvent(),
+  'next-event': ({ player, language }) => player.nextEvent(language.tag),
+  'previous-event': ({ player, language }) => player.previousEvent(language.tag),
   // On the stage the two commands above go by scenes, while these go by events everywhere.
-  'event-forward': (app) => playerOf(app).nextEvent(),
-  'event-back': (app) => playerOf(app).previousEvent(),
+  'event-forward': ({ player, language }) => player.nextEvent(language.tag),
+  'event-back': ({ player, language }) => player.previousEvent(language.tag),
   'next-key-event': (app) =>
     app.player.travel((session) => session.travel('next_key_event', 0, textsOf(app).travel.noKeyEvent)),
   'previous-key-event': (app) =>
     app.player.travel((session) =>
       session.view.steps > 0 ? session.travel('previous_key_event') : textsOf(app).travel.atStart,
     ),
-  'skip-details': (app) => playerOf(app).skipDetails(),
+  'skip-details': ({ player, language }) => player.skipDetails(language.tag),
   slower: (app) => changeSpeed(app, -1),
   faster: (app) => changeSpeed(app, 1),
   undo: ({ player }) => player.undo(),

@@ -1,4 +1,4 @@
-// How an action on a session ended. The app passes a tagged `Result` around, while the released methods of `Session`
+// How an action on a session ended. The app passes a tagged `Result` around, while the public methods of `Session`
 // and `SessionPlayer` return an `ErrorText`. The two functions at the end of this file convert between them.
 
 /** @typedef {{ status: 'done' }} Done */
@@ -30,7 +30,7 @@
 /** @typedef {Done | Refused | Cancelled | NoSuchMoment | Stopped} Result */
 
 /**
- * The released form of a `Result`: undefined if the action worked or the simulation has stopped, the message if it was
+ * A `Result` as scripts get it: undefined if the action worked or the simulation has stopped, the message if it was
  * refused, and empty if it was cancelled or had nowhere to go.
  *
  * @typedef {string | undefined} ErrorText
@@ -84,7 +84,7 @@ export function toErrorText(result) {
 }
 
 /**
- * Reads what a released method has returned. The text carries less information, so `stopped` comes back as `done`, and
+ * Reads what a public method has returned. The text carries less information, so `stopped` comes back as `done`, and
  * `no-such-moment` as `cancelled`.
  *
  * @param {ErrorText} text

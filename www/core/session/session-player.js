@@ -183,31 +183,12 @@ export class SessionPlayer {
   }
 
   /**
-   * The methods that have an error of their own, with that error in the reader's language. This is a static method
-   * because every member of a player is released API, whose errors are English.
-   *
-   * @param {SessionPlayer} player
-   * @param {string} tag of a language
-   */
-  static inLanguage(player, tag) {
-    return {
-      nextEvent: () => player.#nextEvent(tag),
-      previousEvent: () => player.#previousEvent(tag),
-      skipDetails: () => player.#skipDetails(tag),
-    };
-  }
-
-  /**
    * Pauses, and goes to the next event of all sessions.
    *
+   * @param {string} [tag] the language of the error
    * @returns {ErrorText | Promise<ErrorText>}
    */
-  nextEvent() {
-    return this.#nextEvent('en');
-  }
-
-  /** @param {string} tag */
-  #nextEvent(tag) {
+  nextEvent(tag = 'en') {
     this.pause();
     const due = (/** @type {Session} */ { view }) => view.due ?? Infinity;
     const first = this.#allSessions.reduce((one, other) => (due(other) < due(one) ? other : one));
@@ -217,14 +198,10 @@ export class SessionPlayer {
   /**
    * Pauses, and goes back to the event before.
    *
+   * @param {string} [tag] the language of the error
    * @returns {ErrorText | Promise<ErrorText>}
    */
-  previousEvent() {
-    return this.#previousEvent('en');
-  }
-
-  /** @param {string} tag */
-  #previousEvent(tag) {
+  previousEvent(tag = 'en') {
     this.pause();
     const last = this.#allSessions.reduce((one, other) =>
       other.view.timeline.since > one.view.timeline.since ? other : one,
@@ -240,14 +217,10 @@ export class SessionPlayer {
   /**
    * Goes to the next event that is more than a detail.
    *
+   * @param {string} [tag] the language of the error
    * @returns {ErrorText | Promise<ErrorText>}
    */
-  skipDetails() {
-    return this.#skipDetails('en');
-  }
-
-  /** @param {string} tag */
-  #skipDetails(tag) {
+  skipDetails(tag = 'en') {
     const error = this.#session.travel('story', 0, sessionTexts(tag).travel.idle);
     return this.#advanceAll(error, this.#session);
   }

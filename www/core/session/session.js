@@ -4,8 +4,9 @@
 // After each change the session reads a new view and tells its listeners. The simulation refuses wrong steps with an
 // error message. If it panics, its memory is no longer reliable, so the session never calls it again.
 //
-// The public members are released API, so they return an `ErrorText`, in English whatever the page's language is.
-// Private methods return a `Result`; see result.js.
+// Scripts get a session from the element, so its public methods return an `ErrorText`, in English whatever the page's
+// language is. tools/npm/raft-playground.d.ts lists the documented ones. Private methods return a `Result`; see
+// result.js.
 
 import { withEpochColors } from '../model/epoch-colors.js';
 import { isRefusal } from '../model/errors.js';
@@ -104,7 +105,7 @@ export class Session extends SessionQueries {
 
   /**
    * The actions of a session that can be cancelled, returning a `Result` in place of an `ErrorText`. This is a static
-   * method because scripts can reach every member of a session, so a new member would become part of the released API.
+   * method, so that a script with a session finds only one form of each action.
    *
    * @param {Session} session
    */
@@ -144,10 +145,6 @@ export class Session extends SessionQueries {
   get events() {
     if (this.#events.length === 0) this.#readNewEvents();
     return this.#events;
-  }
-
-  set events(events) {
-    this.#events = events;
   }
 
   /**

@@ -36,7 +36,7 @@ export function loadWasm() {
   return wasm;
 }
 
-/** The package of the workers, for scripts that ask for all exports; see compat.js. */
+/** The package of the workers, for the tester's page, which reads saved runs with it. */
 export async function loadWorkerPackage() {
   const fast = await import('../../pkg/fast/fast.js');
   await fast.default().catch(explainFailure);

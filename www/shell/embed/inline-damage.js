@@ -1,7 +1,7 @@
 // Decides what to do with an inline scenario that may be fallback text, or that a page's tools may have changed.
 //
-// Release 0.1.5 played any content that `isRequired` doesn't match, and any that it could open. Those pages must still
-// play, so whatever else is noticed here is only a warning.
+// The checks are guesses, and a wrong guess must not break a page. So the figure fails only if `isRequired` matches its
+// content and that content doesn't open. Whatever else is noticed here is only a warning.
 
 import { STEPS } from './inline-scenario.js';
 import { texts } from './source-errors.js';

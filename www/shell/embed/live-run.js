@@ -7,7 +7,6 @@ import { SessionPlayer } from '../../core/session/session-player.js';
 import { isAccepted, messageOf } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
-import { sendTold } from '../../core/session/compat.js';
 import { windowOf } from '../../core/widgets/any-window.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
@@ -90,7 +89,7 @@ export class LiveRun {
   static async open(context, source, language, panelNames = []) {
     const { moment, session: started } = source;
     const text = source.text ?? (await fetchScenario(context.element, source.name));
-    const { attributes, signal, root } = context;
+    const { attributes, signal } = context;
     const wasm = await loadWasm();
     const { settings, speed, errors } = attributes.read(wasm, panelNames);
     const session = started ?? new Session(wasm, settings);
@@ -123,7 +122,6 @@ export class LiveRun {
     }
     if (signal.aborted) close();
     else signal.addEventListener('abort', close);
-    sendTold(app, context.send, root.dataset.mode === 'stage');
     run.#firstRunId = session.runId;
     run.refuse(errors);
     return run;

@@ -126,8 +126,8 @@ export class ElementView {
   }
 
   /**
-   * Scripts for release 0.1.0 expect an element without attributes to show a cluster. It does so as soon as a
-   * script asks for it.
+   * An element without attributes plays a recording, and switches to a live cluster as soon as a script asks for one.
+   * docs/embedding/reference.md promises this.
    */
   get session() {
     if (this.#spareSession && !this.#opening?.session) this.#open({ session: this.#spareSession });
@@ -142,8 +142,8 @@ export class ElementView {
   async #prepareSession(opening) {
     if (wantsStory(this.#element)) return;
     // The story plays without the simulation, too.
-    const session = await import('../../core/session/compat.js')
-      .then((compat) => compat.startDefaultSession())
+    const session = await import('./default-session.js')
+      .then(({ startDefaultSession }) => startDefaultSession())
       .catch(() => undefined);
     if (opening === this.#opening) this.#spareSession = session;
   }
@@ -434,7 +434,7 @@ export class ElementView {
     const moment = text === undefined ? await this.#readMoment() : undefined;
     // Other shipped scenarios have no scenes of their own, and run live.
     const recording = name && isRecorded(name) && text === undefined && !isLive ? await loadRecording(name) : undefined;
-    // So do those that were released without scenes, unless one is named: scripts expect their `session`.
+    // So do those with only inserted scenes, unless one is named: the manual promises scripts their `session`.
     const names = recording?.names ?? [];
     const isStory = isNumbered(names) || names.includes(opening.scene ?? this.#get('scene') ?? '');
     /** @type {StoryPlayer['scenes'] | undefined} */

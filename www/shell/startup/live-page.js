@@ -69,15 +69,8 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
   player.clock.speed = options.speed;
   const app = new App(session, player);
   app.language = stage.language;
-  // Only scripts use the old names, and the browser's console tells their authors of a failed request.
-  const oldNames = import('../../core/session/compat.js')
-    .catch(() => undefined)
-    .then((compat) => {
-      const engine = compat?.engineOf(session);
-      compat?.addOldStageMembers(stage);
-      // For tests, and for experiments in the browser's console.
-      Object.assign(window, { raftPlayground: { session, player, wasm: engine, engine, stage } });
-    });
+  // For tests, and for experiments in the browser's console.
+  Object.assign(window, { raftPlayground: { session, player, stage } });
   const menus = import('../../core/session/menus.js').then(withTexts).catch(() => showLoadError('menus'));
   showFailures(app);
   addThemeCommands(app);
@@ -105,7 +98,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
   listenToKeys(document, app, app.signal, actionWithKey);
   // Keys that have waited are pressed again now, so the app must be listening already.
   earlyKeys.abort();
-  oldNames.then(() => (document.documentElement.dataset.ready = 'true'));
+  document.documentElement.dataset.ready = 'true';
   dialogs.preload();
   if (query.has('check')) app.show('check', { isExample: query.get('check') === 'example' });
   if (query.has('record')) app.show('record');

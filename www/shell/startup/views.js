@@ -12,6 +12,7 @@ import { introduceScenarios } from './introduction.js';
 import { moreMenu, shareMenu } from './menus.js';
 import { Place } from './place.js';
 import { LECTURE_OPTIONS, openScene } from './stage-page.js';
+import { goToUntoldScene } from './untold-scene.js';
 import { LiveScenes } from '../../views/story/live-scenes.js';
 import { FIRST_STORY } from '../../views/story/recording.js';
 import { pageTexts } from '../../core/texts/page.js';
@@ -196,7 +197,6 @@ export class Views {
   async #goToScene(scene) {
     this.#showStage(true);
     if (this.#scenes.total || !(Number(scene) >= 1)) return openScene(this.#stage, scene, this.#query.get('event'));
-    const { goToUntoldScene } = await import('../../core/session/compat.js').then(withTexts);
     await this.#stage.whenReady();
     goToUntoldScene(this.#app.session, Number(scene));
     await this.#stage.whenReady();
