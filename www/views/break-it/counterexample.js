@@ -11,6 +11,7 @@ import { editScenario } from '../../core/session/edit-scenario.js';
 import { isAccepted } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
+import { runSlice } from '../../core/session/time-slice.js';
 import { displayName } from '../../core/model/selectors.js';
 import { localVocabulary } from '../../core/model/vocabulary.js';
 import { nameValues } from '../../core/texts/by-kind.js';
@@ -158,8 +159,9 @@ function viewAtStep(session, step) {
   const copy = session.wasm.Playground.open_text(session.script(), () => {});
   try {
     copy.start_seek('scene', 0);
-    while (copy.continue_seek(1e6) === undefined);
-    copy.seek(step);
+    runSlice(copy, Infinity);
+    copy.start_seek('steps', step);
+    runSlice(copy, Infinity);
     return /** @type {import('../../core/model/types.js').View} */ (copy.view(undefined));
   } finally {
     copy.free();
