@@ -137,7 +137,17 @@ test('a figure shows the moment of an event, and speaks the language of its page
   await expect.poll(() => figure(page).evaluate((element) => element.session?.view.now)).toBe(900_000);
 });
 
-test('a scenario that was released without scenes is live, unless a scene is named', async ({ page }) => {
+test('an element without attributes plays a story, until a script reads its session', async ({ page }) => {
+  await openDocument(page, '<raft-playground></raft-playground>');
+  await figure(page).evaluate((element) => element.load());
+  await expect(sentence(page)).toContainText('Five servers');
+  expect(await figure(page).evaluate((element) => element.session.apply('crash n3'))).toBeUndefined();
+  await expect(figure(page).locator('.ring').getByRole('button', { name: /^n3,/ })).toHaveAccessibleName(
+    /crashed|down/,
+  );
+});
+
+test('a scenario with only inserted scenes is live, unless a scene is named', async ({ page }) => {
   await openDocument(page, '<raft-playground scenario="figure_7"></raft-playground>');
   const readNodes = () => figure(page).evaluate((element) => element.session?.view.nodes.length);
   await expect.poll(readNodes).toBe(7);
