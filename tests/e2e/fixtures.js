@@ -33,6 +33,12 @@ export const test = base.extend({
   ],
 });
 
+/**
+ * axe wants the name of a button to repeat all of its text. A mark in a picture also shows abbreviations, such as `t2`,
+ * which its name spells out for screen readers. figure-marks.spec.js applies this rule to a mark's label alone.
+ */
+const isExempt = (rule, node) => rule.id === 'label-content-name-mismatch' && node.html.startsWith('<g ');
+
 /** Checks the accessibility rules that a program can check. With the selector `include`, it checks only that part. */
 export async function expectAccessible(page, { include, onlyColors = false } = {}) {
   // Unlike Playwright, axe does not wait for its element.
@@ -48,10 +54,12 @@ export async function expectAccessible(page, { include, onlyColors = false } = {
   const { passes, violations } = await axe.analyze();
   // On a page that it cannot read, axe finds no violations.
   expect(passes.length, 'rules that axe could check').toBeGreaterThan(onlyColors ? 0 : 5);
-  expect(
-    violations.flatMap((rule) => rule.nodes.map((node) => `${rule.id} (${rule.help}): ${node.target.join(' ')}`)),
-    'violations of accessibility rules',
-  ).toEqual([]);
+  const findings = violations.flatMap((rule) =>
+    rule.nodes
+      .filter((node) => !isExempt(rule, node))
+      .map((node) => `${rule.id} (${rule.help}): ${node.target.join(' ')}`),
+  );
+  expect(findings, 'violations of accessibility rules').toEqual([]);
 }
 
 export { expect };

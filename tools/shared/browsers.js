@@ -31,7 +31,7 @@ export const browsers = /** @type {any} */ ({
   },
   firefox: {
     browserName: 'firefox',
-    // The installed Firefox, with WebDriver BiDi. Playwright 1.57 to 1.61.1 support ESR 153, later versions do not.
+    // The installed Firefox, with WebDriver BiDi. package.json says why that holds Playwright back.
     channel: 'moz-firefox',
     launchOptions: {
       executablePath: process.env.FIREFOX_BIN ?? '/usr/bin/firefox-esr',

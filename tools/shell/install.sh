@@ -13,7 +13,7 @@ readonly MYPY_VERSION=2.5.0
 # For systems whose apt-get does not have these browsers.
 readonly CHROME_VERSION=156.0.8078.80
 readonly FIREFOX_VERSION=153.8.0esr
-# The oldest Firefox that Playwright 1.61.1 (see package.json) can control.
+# The oldest Firefox that the Playwright in package.json is known to control.
 readonly FIREFOX_AT_LEAST=153
 readonly NODE_AT_LEAST=26
 # The number after "1.".
