@@ -15,7 +15,9 @@
 
 use std::time::Instant;
 
-use raft_playground::bench::{run_checked_events, run_events, run_idle_events, run_metered_events, run_paxos_events};
+use raft_playground::internals::bench::{
+    run_checked_events, run_events, run_idle_events, run_metered_events, run_paxos_events,
+};
 
 const SEED: u64 = 1;
 const TARGET: f64 = 1_000_000.0;

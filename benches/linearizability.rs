@@ -13,7 +13,7 @@
 use std::time::Instant;
 
 use raft_playground::check::linearizability::{Answer, History, Op, Request, Verdict, check_history};
-use raft_playground::rng::{Purpose, Rng};
+use raft_playground::internals::rng::{Purpose, Rng};
 
 const CLIENTS: u64 = 30;
 
@@ -74,6 +74,7 @@ fn history(count: u64, keys: u64, unknown: u64) -> History {
                 *value = None;
                 Answer::Done
             }
+            (op, _) => unreachable!("this benchmark generates no {op:?}"),
         };
         request.returned = request.returned.take().filter(|_| !is_unknown).map(|(end, _)| (end, answer));
     }

@@ -14,7 +14,8 @@ use std::alloc::{GlobalAlloc, Layout, System};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
 
-use raft_playground::bench::{open_and_run, random_position};
+use raft_playground::internals::bench::{open_and_run, random_position};
+use raft_playground::internals::methods::*;
 use raft_playground::types::Span;
 
 /// Counts the bytes in use.

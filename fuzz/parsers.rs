@@ -20,7 +20,7 @@ fn write_seeds() {
     let Some(folder) = std::env::var_os("FUZZ_CORPUS").map(std::path::PathBuf::from) else { return };
     let seeds = history_readers::seeds(&TARGET).into_iter().flatten().map(String::into_bytes);
     #[cfg(fuzzing)]
-    let seeds = seeds.chain(raft_playground::fuzz_node::seeds(&TARGET));
+    let seeds = seeds.chain(raft_playground::internals::fuzz_node::seeds(&TARGET));
     for (number, seed) in seeds.enumerate() {
         std::fs::write(folder.join(format!("seed-{number}")), seed).expect("the folder exists");
     }
@@ -34,7 +34,7 @@ libfuzzer_sys::fuzz_target!(init: write_seeds(), |bytes: &[u8]| {
         "links" => return node::check_link(bytes),
         _ if *READS_HISTORIES => history_readers::check,
         #[cfg(fuzzing)]
-        target => return raft_playground::fuzz_node::check(target, bytes),
+        target => return raft_playground::internals::fuzz_node::check(target, bytes),
         #[cfg(not(fuzzing))]
         _ => panic!("the targets of a node need `--cfg fuzzing`"),
     };

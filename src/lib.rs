@@ -13,8 +13,18 @@
 //! | read Raft next to the paper, or drive one node yourself | [`raft`], [`kv`] |
 //! | check that a history of requests is linearizable | [`check::linearizability`] |
 //!
-//! These pages show what programs need. Other public items serve the page and the command line. They are hidden here,
-//! but programs that use them keep working. `docs/ARCHITECTURE.md` explains the whole design.
+//! `docs/ARCHITECTURE.md` explains the whole design.
+//!
+//! # Later releases
+//!
+//! The library is what these pages show. A program that follows them keeps working in the next release, or else the
+//! changelog gives its upgrade step.
+//!
+//! **A release may add fields and variants.** So give a `match` a wildcard arm, and build a struct from its default if
+//! it has one, as in `Settings { seed: 7, ..Settings::default() }`. Enums, and structs that you only read, are
+//! `#[non_exhaustive]`. The exceptions are [`Input`](protocol::Input), [`Effect`](protocol::Effect) and
+//! [`After`](protocol::After): a node that ignored a new input, or a driver that ignored a new effect, would be wrong,
+//! so the compiler should point that out.
 //!
 //! # What you can rely on
 //!
@@ -62,35 +72,31 @@
 // The unit tests run only natively, so `wasm-pack test` need not compile the crate twice. Its tests are in
 // tests/wasm_*.
 #![cfg(not(all(test, target_arch = "wasm32")))]
+// A build with fewer features uses only a part of the private code. The default build reports what nothing uses.
+#![cfg_attr(not(feature = "cluster"), allow(dead_code, unused_imports))]
 
-#[doc(hidden)]
-pub mod bench;
+mod bench;
 pub mod check;
-#[doc(hidden)]
-pub mod drive;
+mod drive;
 #[cfg(feature = "all-protocols")]
-#[doc(hidden)]
-pub mod exercise;
+mod exercise;
 #[doc(hidden)]
 pub mod internals;
 pub mod kv;
-#[doc(hidden)]
-pub mod metrics;
+mod metrics;
 pub mod node;
 mod panics;
 pub mod playground;
 pub mod protocol;
 pub mod protocols;
-#[doc(hidden)]
-pub mod quorum;
+mod quorum;
 pub mod raft;
 // Only the command line reads every part of a verdict.
 #[cfg_attr(any(not(feature = "cli"), target_arch = "wasm32"), allow(dead_code))]
 mod reachability;
 pub mod rng;
 pub mod scenario;
-#[doc(hidden)]
-pub mod search;
+mod search;
 pub mod sim;
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 mod story;
@@ -100,7 +106,7 @@ pub mod types;
 #[cfg(all(test, feature = "room", not(target_arch = "wasm32")))]
 mod typescript_tests;
 #[cfg(target_arch = "wasm32")]
-pub mod wasm;
+mod wasm;
 
 // Last, because `host` replaces `println!` and its relatives in all modules that follow it.
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
@@ -109,26 +115,12 @@ mod host;
 
 mod addons;
 #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
-#[doc(hidden)]
-pub mod cli;
+mod cli;
 
 /// The simulations in the unit tests are faster with the CLI's allocator.
 #[cfg(all(test, feature = "cli"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
-/// For `./build.sh fuzz`.
-#[cfg(all(fuzzing, feature = "cluster"))]
-#[doc(hidden)]
-pub mod fuzz_node {
-    pub fn check(target: &str, input: &[u8]) {
-        crate::addons::server::tests::fuzz::check(target, input);
-    }
-
-    pub fn seeds(target: &str) -> Vec<Vec<u8>> {
-        crate::addons::server::tests::fuzz::seeds(target)
-    }
-}
 
 /// The `main` of a crate with its own protocol, after [`playground::add`]. Natively it is the command line. In the page
 /// it returns at once, and the page calls the simulation.
@@ -147,3 +139,8 @@ pub fn main() -> std::process::ExitCode {
 #[cfg(all(doctest, not(target_arch = "wasm32")))]
 #[doc = include_str!("../docs/your-own-protocol.md")]
 mod your_own_protocol {}
+
+/// Runs the examples of the last release's guide as tests.
+#[cfg(all(doctest, not(target_arch = "wasm32")))]
+#[doc = include_str!("../tests/released/dd9743db/manual/docs/your-own-protocol.md")]
+mod released_manual {}

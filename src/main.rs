@@ -1,4 +1,4 @@
-//! The command line program; see [`raft_playground::cli`].
+//! The command line program; see `src/cli/`.
 
 fn main() -> std::process::ExitCode {
     raft_playground::main()

@@ -13,7 +13,7 @@
 use crate::types::NodeSet;
 
 /// The size of a majority of `count` nodes: more than half.
-pub fn majority(count: u32) -> u32 {
+pub(crate) fn majority(count: u32) -> u32 {
     count / 2 + 1
 }
 
@@ -22,12 +22,12 @@ pub fn majority(count: u32) -> u32 {
 ///
 /// In Raft, if `reached` are the match indexes of the voters, this is the highest log entry that a majority has. The
 /// leader may commit it only if the entry is from its current term (§5.4.2).
-pub fn reached_by_majority<T: Ord + Copy + Default>(reached: &[T]) -> T {
+pub(crate) fn reached_by_majority<T: Ord + Copy + Default>(reached: &[T]) -> T {
     reached_by(reached.len() / 2 + 1, reached)
 }
 
 /// The highest value that at least `needed` voters have reached, or zero if there are fewer voters.
-pub fn reached_by<T: Ord + Copy + Default>(needed: usize, reached: &[T]) -> T {
+pub(crate) fn reached_by<T: Ord + Copy + Default>(needed: usize, reached: &[T]) -> T {
     // There are only a few voters, so counting for each value is faster than sorting.
     let mut highest: Option<&T> = None;
     for value in reached {
@@ -44,7 +44,7 @@ pub fn reached_by<T: Ord + Copy + Default>(needed: usize, reached: &[T]) -> T {
 
 /// The result of a vote so far.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum VoteResult {
+pub(crate) enum VoteResult {
     /// A majority has voted yes.
     Won,
     /// So many have voted no that a majority can no longer vote yes.
@@ -54,12 +54,12 @@ pub enum VoteResult {
 }
 
 /// The result of a vote among `voters`. Votes of other nodes do not count.
-pub fn vote_result(voters: NodeSet, granted: NodeSet, refused: NodeSet) -> VoteResult {
+pub(crate) fn vote_result(voters: NodeSet, granted: NodeSet, refused: NodeSet) -> VoteResult {
     vote_result_with(majority(voters.len()), voters.len(), granted.and(voters).len(), refused.and(voters).len())
 }
 
 /// The result of a vote that needs `needed` votes, from the number of voters and of their votes so far.
-pub fn vote_result_with(needed: u32, voters: u32, granted: u32, refused: u32) -> VoteResult {
+pub(crate) fn vote_result_with(needed: u32, voters: u32, granted: u32, refused: u32) -> VoteResult {
     if granted >= needed {
         VoteResult::Won
     } else if refused + needed > voters {
@@ -70,7 +70,7 @@ pub fn vote_result_with(needed: u32, voters: u32, granted: u32, refused: u32) ->
 }
 
 /// The result of two votes that must both be won, as in joint consensus (dissertation §4.3).
-pub fn joint_result(first: VoteResult, second: VoteResult) -> VoteResult {
+pub(crate) fn joint_result(first: VoteResult, second: VoteResult) -> VoteResult {
     match (first, second) {
         (VoteResult::Lost, _) | (_, VoteResult::Lost) => VoteResult::Lost,
         (VoteResult::Won, VoteResult::Won) => VoteResult::Won,

@@ -18,7 +18,8 @@ use crate::playground::view::{CheckCard, Difference, MessageDetails, NodeDetails
 use crate::playground::{LinearizabilityReport, ProtocolCard};
 use crate::protocol::Bug;
 use crate::protocol::view::{LabelContent, Phrase, Vocabulary};
-use crate::scenario::{ExplainedQuestion, GoalCard, GradedQuestion, ScriptPosition, Story};
+use crate::scenario::ask::GradedQuestion;
+use crate::scenario::{ExplainedQuestion, GoalCard, ScriptPosition, Story};
 use crate::search::{ExploreOptions, ExploreStatus, FuzzerStatus};
 use crate::story::hints::Hint;
 use crate::story::lecture::for_page::PreparedLecture;
@@ -41,7 +42,7 @@ const HEADER: &str = "\
 // `None` is `undefined`. Times are in virtual microseconds.
 ";
 
-/// What JavaScript gets in addition to the fields of the Rust types, which are public and cannot get more.
+/// What JavaScript gets in addition to the fields of the Rust types.
 const ADDED: &str = "\
 /** A slot that repeats the request of the slot `first`. With a session, the store skips it. */
 export interface RetriedSlot {
@@ -167,7 +168,7 @@ impl Declarations {
         self.0.into_values().collect::<Vec<_>>().join("\n")
     }
 
-    /// The kinds that the Rust enum cannot get have types of their own: a longer union would break a user's `switch`.
+    /// The kinds that the Rust enum lacks have types of their own, because their events are texts.
     fn add_later_exercises(&mut self) {
         let later = AnyKind::all().filter(|kind| kind.variant().is_none());
         let names = later.map(|kind| format!("'{kind}'")).collect::<Vec<_>>().join(" | ");

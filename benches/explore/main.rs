@@ -18,8 +18,8 @@ mod model;
 
 use std::time::Instant;
 
-use raft_playground::bench::{plain_bounds, run_exploration, small_cluster};
-use raft_playground::drive::explore::Bounds;
+use raft_playground::internals::bench::{plain_bounds, run_exploration, small_cluster};
+use raft_playground::test_cluster::Bounds;
 use stateright::{Checker, Model};
 
 use model::ClusterModel;

@@ -4,15 +4,17 @@
 use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
 
-use raft_playground::check::InvariantChecker;
-use raft_playground::drive::explore::Bounds;
+use raft_playground::internals::check::InvariantChecker;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::{Cluster, Flight, Step};
+use raft_playground::internals::types::NO_RENAMING;
 use raft_playground::kv::Command;
 use raft_playground::protocol::explore::{Explorable, TimerKind};
 use raft_playground::protocol::{Protocol, TimerName};
 use raft_playground::raft::Raft;
 use raft_playground::rng::StableHasher;
-use raft_playground::sim::{Cluster, Flight, Step};
-use raft_playground::types::{ClientId, MessageId, NodeId, Process, Renaming};
+use raft_playground::test_cluster::Bounds;
+use raft_playground::types::{ClientId, MessageId, NodeId, Process};
 use stateright::{Model, Property};
 
 type Timer = <Raft as Protocol>::Timer;
@@ -71,6 +73,7 @@ impl Model for ClusterModel {
                     TimerKind::Epoch => state.epoch() < self.bounds.epochs,
                     TimerKind::Repeat => false,
                     TimerKind::Expiry => true,
+                    kind => panic!("the model lacks timers of the kind {kind:?}"),
                 };
                 if is_allowed && cluster.host(node).timers.get(place).is_some() {
                     actions.push(Action::Timeout(node, place));
@@ -125,7 +128,7 @@ impl State {
 
     /// A hash that is equal for states with the same future. Times and message numbers do not matter for that.
     fn fingerprint(&self) -> u64 {
-        let (names, cluster) = (&Renaming::IDENTITY, &self.cluster);
+        let (names, cluster) = (&NO_RENAMING, &self.cluster);
         let mut hasher = StableHasher::default();
         (self.requests, self.is_broken).hash(&mut hasher);
         Raft::fold_invariant_state(self.checker.invariant_state(), &mut hasher);

@@ -4,11 +4,14 @@ use std::collections::VecDeque;
 use std::mem::{swap, take};
 use std::sync::Arc;
 
+use raft_playground::internals::protocol::effects_without_notes;
+use raft_playground::internals::raft::Receipt;
+use raft_playground::internals::types::PersistentVec;
 use raft_playground::kv::{Command, Request};
 use raft_playground::protocol::view::Window;
 use raft_playground::protocol::{Answer, Effect, Effects, Input, Protocol};
-use raft_playground::raft::{Config, Entry, Message, Raft, Receipt, Timer, Write};
-use raft_playground::types::{ClientId, LogIndex, NodeId, PersistentVec, Term};
+use raft_playground::raft::{Config, Entry, Message, Raft, Timer, Write};
+use raft_playground::types::{ClientId, LogIndex, NodeId, Term};
 
 use crate::{RaftCluster, settle};
 
@@ -51,7 +54,7 @@ impl Disk {
                 let last = self.entries.last().map_or(Term::default(), |entry| entry.term);
                 Receipt::Entries(LogIndex(self.entries.len() as u64), last)
             }
-            Write::Compact { .. } | Write::Install { .. } => unreachable!("nothing is compacted"),
+            _ => unreachable!("nothing is compacted"),
         }
     }
 }
@@ -96,7 +99,7 @@ impl RaftCluster for OurCluster {
             nodes,
             proposed: Vec::new(),
             in_flight: Vec::new(),
-            out: Effects::without_notes(),
+            out: effects_without_notes(),
             flushed: VecDeque::new(),
             arriving: Vec::new(),
             answered: 0,

@@ -5,6 +5,7 @@ use std::mem::{swap, take};
 use raft::eraftpb::{ConfState, Entry, HardState, Message, MessageType, Snapshot};
 use raft::storage::{GetEntriesContext, RaftState, Storage};
 use raft::{Config, RawNode};
+use raft_playground::internals::methods::*;
 use raft_playground::kv::{Command, Store};
 use raft_playground::types::Text;
 

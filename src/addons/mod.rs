@@ -1,5 +1,5 @@
-//! Four products that build on the playground. Only the entry points `cli` and `wasm` import them, and they don't
-//! import each other.
+//! Four products that build on the playground. Only the entry points `cli`, `wasm` and `internals` import them, and
+//! they don't import each other.
 //!
 //! | module | product | commands |
 //! | --- | --- | --- |
@@ -9,8 +9,6 @@
 //! | `server` | a real key-value server | `node`, `cluster` |
 
 #[cfg(feature = "histories")]
-// Only the command and the page put a verdict into words.
-#[cfg_attr(not(any(feature = "cli", target_arch = "wasm32")), allow(dead_code, unused_imports))]
 pub(crate) mod history;
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) mod room;

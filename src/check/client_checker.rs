@@ -19,7 +19,7 @@ use crate::sim::{Cluster, SimEvent, StepEvent};
 use crate::types::{ClientId, KeyMap, SortedMap, Text};
 
 /// The name of this check, for lists of invariants.
-pub const LINEARIZABILITY: &str = "linearizability";
+pub(crate) const LINEARIZABILITY: &str = "linearizability";
 pub(super) const LINEARIZABILITY_CHECK: CheckInfo = CheckInfo {
     name: LINEARIZABILITY,
     sentence: "A single server could have given all answers, each at some moment between request and answer.",

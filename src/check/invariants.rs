@@ -66,13 +66,16 @@ impl<P: Protocol> InvariantChecker<P> {
     }
 
     /// How often each invariant was checked, in the order of [`Protocol::invariants`].
-    pub fn check_counts(&self) -> &[u32] {
+    pub(crate) fn check_counts(&self) -> &[u32] {
         &self.checks[..P::invariants().len()]
     }
 
     /// The checks that any protocol has, unless they are off: [`LINEARIZABILITY`] and [`NO_PANIC`]. Each is described
     /// like an invariant: its name, sentence and section, and how often it was checked in a run of so many steps.
-    pub fn general_checks(&self, steps: u64) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
+    pub(crate) fn general_checks(
+        &self,
+        steps: u64,
+    ) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
         let clients = self.clients.as_ref().filter(|clients| clients.is_enabled());
         let linearizability = clients.map(|clients| (LINEARIZABILITY_CHECK, clients.checks()));
         let no_panic = self.checks_panics().then_some((NO_PANIC_CHECK, steps));
@@ -81,7 +84,7 @@ impl<P: Protocol> InvariantChecker<P> {
     }
 
     /// What the chosen checks have left out so far.
-    pub fn gaps(&self) -> &[Gap] {
+    pub(crate) fn gaps(&self) -> &[Gap] {
         &self.gaps.0
     }
 
@@ -144,7 +147,7 @@ impl<P: Protocol> InvariantChecker<P> {
     /// # Errors
     ///
     /// One sentence if the protocol has no invariant of such a name.
-    pub fn check_only(&mut self, names: &[impl AsRef<str>]) -> Result<(), String> {
+    pub(crate) fn check_only(&mut self, names: &[impl AsRef<str>]) -> Result<(), String> {
         let is_chosen = |check: &str| names.iter().any(|name| name.as_ref() == check);
         if !is_chosen(LINEARIZABILITY) {
             self.clients = None;

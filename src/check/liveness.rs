@@ -15,13 +15,13 @@ use crate::sim::{Client, Cluster, LastAnswer, LinkRules};
 use crate::types::{NodeId, NodeSet, Process, Span, Time};
 
 /// The virtual time that a cluster has to make progress after all faults end.
-pub const PATIENCE: Span = Span::secs(10);
+pub(crate) const PATIENCE: Span = Span::secs(10);
 
 /// The virtual time between two checks for progress.
 const POLL: Span = Span::millis(10);
 
 /// The name of this check, for lists of invariants.
-pub const LIVENESS: &str = "liveness";
+pub(crate) const LIVENESS: &str = "liveness";
 
 /// Whether a node is neither down nor paused.
 fn is_running<P: Protocol>(cluster: &Cluster<P>, id: NodeId) -> bool {

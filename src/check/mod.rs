@@ -3,10 +3,10 @@
 mod checked_cluster;
 mod client_checker;
 mod gap;
-mod invariants;
+pub(crate) mod invariants;
 pub mod linearizability;
 pub(crate) mod liveness;
-mod requests;
+pub(crate) mod requests;
 mod violation;
 mod violation_kind;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -15,16 +15,13 @@ mod write_checker;
 mod write_checker_tests;
 
 pub(crate) use checked_cluster::CheckedCluster;
+pub(crate) use client_checker::LINEARIZABILITY;
 pub use gap::Gap;
 pub(crate) use gap::Gaps;
+pub(crate) use invariants::{InvariantChecker, NO_PANIC};
+pub(crate) use liveness::{LIVENESS, PATIENCE};
+pub(crate) use requests::{RequestLog, RequestRow, RunPosition};
+pub(crate) use violation::{MissingProgress, Violation};
 pub(crate) use violation_kind::ViolationKind;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use write_checker::{WriteChecker, WriteCount};
-#[doc(hidden)]
-pub use {
-    client_checker::LINEARIZABILITY,
-    invariants::{InvariantChecker, NO_PANIC},
-    liveness::{LIVENESS, PATIENCE, Stuck},
-    requests::{RequestLog, RequestRow, RunPosition},
-    violation::{MissingProgress, Violation},
-};

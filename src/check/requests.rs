@@ -46,7 +46,7 @@ pub struct RequestRow {
 
 impl RequestRow {
     /// The request as the linearizability checker reads it; `None` if the command has no key.
-    pub fn request(&self) -> Option<linearizability::Request> {
+    pub(crate) fn request(&self) -> Option<linearizability::Request> {
         let op = linearizability::Op::of(&self.command)?;
         let answer = match &self.answer {
             Some(LastAnswer::Done(outcome)) => Some(outcome.into()),
@@ -111,7 +111,7 @@ impl Serialize for RequestRow {
 
 /// All requests so far, in the order of their first attempts.
 #[derive(Clone, Debug, Default)]
-pub struct RequestLog {
+pub(crate) struct RequestLog {
     /// The timeline keeps many copies of a run, which share most of this list.
     rows: PersistentVec<RequestRow>,
     /// How many calls and returns there have been.
@@ -120,12 +120,12 @@ pub struct RequestLog {
 
 impl RequestLog {
     /// All rows, in order.
-    pub fn rows(&self) -> Vec<&RequestRow> {
+    pub(crate) fn rows(&self) -> Vec<&RequestRow> {
         self.rows.iter().collect()
     }
 
     /// Records what clients sent and received in the last step.
-    pub fn record_step<P: Protocol>(&mut self, cluster: &Cluster<P>) {
+    pub(crate) fn record_step<P: Protocol>(&mut self, cluster: &Cluster<P>) {
         let here = RunPosition { steps: cluster.steps(), at: cluster.now() };
         for event in cluster.events() {
             match event {

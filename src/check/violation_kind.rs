@@ -1,6 +1,6 @@
 //! The kind and the values of a violation, by which the web app translates it.
 //!
-//! `Contradiction`, `Violation` and `ViolationCard` are public and cannot get fields. So a check reports the kind to
+//! `Contradiction`, `Violation` and `ViolationCard` have no fields for them. So a check reports the kind to
 //! its context, and the checker keeps it until the violation is serialized.
 
 use std::cell::Cell;

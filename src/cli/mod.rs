@@ -221,7 +221,7 @@ fn print_usage(usage: clap::Error) -> ExitCode {
 }
 
 /// Parses the arguments of the process, runs the command and returns its exit status.
-pub fn main() -> ExitCode {
+pub(crate) fn main() -> ExitCode {
     let Cli { command, color } = match Cli::try_parse() {
         Ok(arguments) => arguments,
         Err(usage) => return output::exit_status(print_usage(usage), Printed::Commentary),

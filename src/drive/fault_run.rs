@@ -64,7 +64,7 @@ impl fmt::Display for Failed {
 
 /// The faults of a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct FaultPlan {
+pub(crate) struct FaultPlan {
     /// The steps, in the order of their times. The last ones, at `end`, undo the faults, except those that last.
     pub steps: Vec<PlannedStep>,
     /// When the faults end.
@@ -75,14 +75,19 @@ pub struct FaultPlan {
 
 impl FaultPlan {
     /// Faults of every kind for this time, all undone at the end.
-    pub fn full<P: Protocol>(seed: u64, config: &P::Config, span: Span) -> FaultPlan {
+    pub(crate) fn full<P: Protocol>(seed: u64, config: &P::Config, span: Span) -> FaultPlan {
         let end = Time::START + span;
         FaultPlan { steps: faults::plan::<P>(seed, P::node_count(config), end), end, links_stay_cut: false }
     }
 
     /// Faults of the configured kinds. If no fault changes the members, some seeds end in a partial partition. Others
     /// end without as many nodes as the protocol tolerates.
-    pub fn drawn<P: Protocol>(seed: u64, config: &P::Config, span: Span, fault_config: &FaultConfig) -> FaultPlan {
+    pub(crate) fn drawn<P: Protocol>(
+        seed: u64,
+        config: &P::Config,
+        span: Span,
+        fault_config: &FaultConfig,
+    ) -> FaultPlan {
         let nodes = P::node_count(config);
         let end = Time::START + span;
         let mut steps = faults::plan_with::<P>(seed, nodes, end, fault_config);
@@ -136,7 +141,7 @@ pub fn run<P: Protocol>(setup: Setup<P>, span: Span) -> Result<Passed, Failed> {
 }
 
 /// A run under faults, which can advance in slices.
-pub struct FaultRun<P: Protocol> {
+pub(crate) struct FaultRun<P: Protocol> {
     checked: CheckedCluster<P>,
     plan: FaultPlan,
     aimed: AimedFaults,
@@ -153,7 +158,7 @@ pub struct FaultRun<P: Protocol> {
 
 impl<P: Protocol> FaultRun<P> {
     /// Starts a cluster with clients that send requests all the time.
-    pub fn new(setup: Setup<P>, plan: FaultPlan) -> Self {
+    pub(crate) fn new(setup: Setup<P>, plan: FaultPlan) -> Self {
         let mut checked = CheckedCluster::new(Setup { traffic: true, ..setup });
         checked.cluster.skip_unchecked_events();
         FaultRun {
@@ -173,29 +178,29 @@ impl<P: Protocol> FaultRun<P> {
     /// # Errors
     ///
     /// One sentence if the protocol has no such invariant.
-    pub fn check_only(mut self, invariant: &str) -> Result<Self, String> {
+    pub(crate) fn check_only(mut self, invariant: &str) -> Result<Self, String> {
         self.checked.checker.check_only(&[invariant])?;
         self.safety_only = true;
         Ok(self)
     }
 
     /// The planned faults and repairs. Change them only before the run advances.
-    pub fn planned_steps(&mut self) -> &mut Vec<PlannedStep> {
+    pub(crate) fn planned_steps(&mut self) -> &mut Vec<PlannedStep> {
         &mut self.plan.steps
     }
 
     /// The steps of the plan that took effect so far.
-    pub fn taken(&self) -> &[TimedStep] {
+    pub(crate) fn taken(&self) -> &[TimedStep] {
         &self.taken
     }
 
     /// The number of steps so far.
-    pub fn steps(&self) -> u64 {
+    pub(crate) fn steps(&self) -> u64 {
         self.checked.cluster.steps()
     }
 
     /// Advances by about this many steps. Returns the result once the run has ended.
-    pub fn advance(&mut self, steps: u64) -> Option<Result<Passed, Failed>> {
+    pub(crate) fn advance(&mut self, steps: u64) -> Option<Result<Passed, Failed>> {
         let limit = self.steps().saturating_add(steps.max(1));
         // Catches a panic, so that the seed is reported. This is unwind safe: after a panic, only `taken` is read.
         let run = std::panic::AssertUnwindSafe(|| {
@@ -285,7 +290,7 @@ impl<P: Protocol> FaultRun<P> {
 }
 
 /// A [`FaultRun`] of any protocol.
-pub trait AnyFaultRun {
+pub(crate) trait AnyFaultRun {
     /// Advances by about this many steps. Returns the result once the run has ended.
     fn advance(&mut self, steps: u64) -> Option<Result<Passed, Failed>>;
 
@@ -294,7 +299,7 @@ pub trait AnyFaultRun {
 
     /// The moments of the faults that look at the cluster, the first one last. Change them only before the run
     /// advances.
-    #[doc(hidden)]
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "only the CLI and `TestCluster` use it"))]
     fn aimed_moments(&mut self) -> Option<&mut Vec<Time>> {
         None
     }
@@ -306,6 +311,7 @@ pub trait AnyFaultRun {
     fn steps(&self) -> u64;
 
     /// What the chosen checks have left out so far.
+    #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "only the CLI and `TestCluster` use it"))]
     fn gaps(&self) -> Vec<Gap> {
         Vec::new()
     }

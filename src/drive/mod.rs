@@ -1,5 +1,5 @@
 //! Chooses the steps for a cluster of one protocol: every possible step, random faults, or those of a recorded run.
 
-pub mod explore;
-pub mod fault_run;
-pub mod replay;
+pub(crate) mod explore;
+pub(crate) mod fault_run;
+pub(crate) mod replay;

@@ -1,5 +1,5 @@
-//! Exercises of every kind, by name. [`ExerciseKind`] and its events are public and cannot get variants, so the kinds
-//! that came later exist only here, and their events are texts. The JSON is that of [`Exercise`](super::Exercise).
+//! Exercises of every kind, by name. The kinds that [`ExerciseKind`] lacks exist only here, and their events are
+//! texts. The JSON is that of [`Exercise`](super::Exercise).
 
 use std::fmt;
 use std::str::FromStr;
@@ -46,7 +46,7 @@ impl AnyKind {
     }
 
     /// The name in links and on the command line.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         self.variant().map_or_else(|| self.later().name, ExerciseKind::name)
     }
 

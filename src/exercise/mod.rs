@@ -5,7 +5,7 @@
 //! paper. The module `solver` finds them again in a slow and simple way, so that tests can compare both.
 //!
 //! ```
-//! use raft_playground::exercise::{Exercise, ExerciseKind};
+//! use raft_playground::internals::exercise::{Exercise, ExerciseKind};
 //!
 //! let exercise = Exercise::generate(ExerciseKind::WhoCanWin, 7, 1);
 //! assert_eq!(exercise, Exercise::generate(ExerciseKind::WhoCanWin, 7, 1));
@@ -35,7 +35,7 @@ mod reads;
 mod retries;
 mod snapshots;
 #[cfg(not(target_arch = "wasm32"))]
-pub mod solver;
+pub(crate) mod solver;
 mod split_vote;
 mod what_next;
 mod wording;
@@ -46,16 +46,16 @@ use crate::rng::Rng;
 use draft::Draft;
 use draw::Draw;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use any::AnyExercise;
+pub use any::AnyKind;
 pub use commit_index::commit_index;
 pub use elections::{safe_to_apply, who_can_win};
 pub use kind::ExerciseKind;
 pub use logs::{coexist, legal_log};
-pub use question::{AnswerForm, ExerciseEvent, ExerciseNode, ExerciseQuestion, ExerciseRequest};
-#[doc(hidden)]
-pub use {
-    any::{AnyExercise, AnyKind},
-    question::AnyQuestion,
-};
+pub use question::{AnswerForm, AnyQuestion, ExerciseNode, ExerciseQuestion};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use question::{ExerciseEvent, ExerciseRequest};
 
 /// The highest level of difficulty. The lowest is 1.
 pub const MAX_LEVEL: u8 = 3;

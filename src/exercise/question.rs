@@ -312,6 +312,7 @@ impl Serialize for ExerciseEvent {
 
 /// As [`ExerciseQuestion`], with events that are only texts, so that every kind can have its own.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[allow(missing_docs)]
 pub struct AnyQuestion {
     pub text: String,
     pub form: AnswerForm,

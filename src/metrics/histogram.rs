@@ -10,7 +10,7 @@ use crate::types::{SortedMap, Span};
 
 /// Counts durations in buckets.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Histogram {
+pub(crate) struct Histogram {
     buckets: SortedMap<u8, u64>,
     count: u64,
     longest: Span,
@@ -66,7 +66,7 @@ fn bounds(bucket: u8) -> (Span, Span) {
 
 impl Histogram {
     /// Records a duration `count` times.
-    pub fn record(&mut self, duration: Span, count: u64) {
+    pub(crate) fn record(&mut self, duration: Span, count: u64) {
         let bucket = bucket(duration);
         match self.buckets.get_mut(&bucket) {
             Some(known) => *known += count,
@@ -77,20 +77,15 @@ impl Histogram {
     }
 
     /// Adds all durations of another histogram.
-    pub fn add(&mut self, other: &Histogram) {
+    pub(crate) fn add(&mut self, other: &Histogram) {
         for (bucket, count) in other.buckets.iter() {
             self.record(bounds(*bucket).0, *count);
         }
         self.longest = self.longest.max(other.longest);
     }
 
-    /// The number of recorded durations.
-    pub fn count(&self) -> u64 {
-        self.count
-    }
-
     /// A percentile, rounded up to the end of its bucket but not beyond the maximum. `None` if nothing was recorded.
-    pub fn quantile(&self, percent: u64) -> Option<Span> {
+    pub(crate) fn quantile(&self, percent: u64) -> Option<Span> {
         let rank = (self.count.saturating_mul(percent)).div_ceil(100).max(1);
         let mut seen = 0;
         for (bucket, count) in self.buckets.iter() {
@@ -104,7 +99,7 @@ impl Histogram {
     }
 
     /// The histogram in a form to display.
-    pub fn distribution(&self) -> Distribution {
+    pub(crate) fn distribution(&self) -> Distribution {
         let first = self.buckets.iter().next();
         let last = self.buckets.iter().last();
         let range = first.zip(last).map(|((first, _), (last, _))| *first..=*last);

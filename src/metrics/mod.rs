@@ -18,6 +18,7 @@
 //! - A node **leads** as long as it believes so, even if it is paused or isolated.
 //!
 //! ```
+//! use raft_playground::internals::methods::*;
 //! use raft_playground::playground::open;
 //! use raft_playground::playground::settings::Settings;
 //! use raft_playground::types::Span;
@@ -42,8 +43,11 @@ mod histogram;
 mod report;
 mod series;
 
-pub use histogram::{Bucket, Distribution, Histogram};
-pub use report::{Metrics, NodeMetrics, TotalsOverTime};
+pub(crate) use histogram::Histogram;
+pub use histogram::{Bucket, Distribution};
+pub use report::Metrics;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use report::NodeMetrics;
 
 use std::sync::Arc;
 
@@ -123,7 +127,7 @@ struct NodeCounters {
 
 /// Collects the metrics of a cluster.
 #[derive(Clone, Debug, Default)]
-pub struct MetricsCollector {
+pub(crate) struct MetricsCollector {
     nodes: Vec<NodeCounters>,
     /// When each client sent its present or last request.
     requested: Vec<Time>,
@@ -135,7 +139,7 @@ pub struct MetricsCollector {
 impl MetricsCollector {
     /// Records the last step of the cluster. Call this when the cluster has started and after every step, because a
     /// cluster keeps only the events of its last step.
-    pub fn record_step<P: Protocol>(&mut self, cluster: &Cluster<P>) {
+    pub(crate) fn record_step<P: Protocol>(&mut self, cluster: &Cluster<P>) {
         let now = cluster.now();
         if self.series.due() <= now {
             self.series = self.series_until(now);

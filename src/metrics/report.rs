@@ -84,7 +84,7 @@ impl TotalsOverTime {
 
 impl MetricsCollector {
     /// The metrics up to the present moment of the cluster. The collector must have recorded all its steps.
-    pub fn metrics<P: Protocol>(&self, cluster: &Cluster<P>) -> Metrics {
+    pub(crate) fn metrics<P: Protocol>(&self, cluster: &Cluster<P>) -> Metrics {
         let name = |id| P::node_name(cluster.config(), id);
         self.metrics_at(cluster.now(), &name)
     }

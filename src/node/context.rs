@@ -139,6 +139,7 @@ impl<N: Node> Context<N> {
 
 /// What a server waits for. At most one of them runs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[non_exhaustive]
 pub enum Timer {
     /// See [`Context::set_timer`].
     Wait,
@@ -159,6 +160,7 @@ impl TimerName for Timer {
 
 /// An event of a server, for the list of events.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Note {
     /// A sentence of the protocol.
     Text(String),

@@ -78,13 +78,10 @@ use crate::types::{ClientId, SortedMap};
 pub use crate::kv::Request;
 pub use crate::types::{NodeId, NodeSet};
 pub use context::Context;
+pub use context::{Note, Timer};
 pub use invariants::{HasMember, Past};
-#[doc(hidden)]
-pub use {
-    context::{Note, Timer},
-    member::{Cluster, Saved},
-    message::Envelope,
-};
+pub use member::{Cluster, Saved};
+pub use message::Envelope;
 
 /// A protocol of your own. The implementing type is the state of one server in memory. A crash deletes it.
 ///

@@ -18,7 +18,6 @@ use crate::sim::Refused;
 const RECORDED_STEPS: u64 = 20_000;
 
 /// Answers any number of questions about one moment, with one replay.
-#[doc(hidden)]
 pub struct Explanations<'a> {
     cluster: &'a Playground,
     record: Record,
@@ -111,7 +110,7 @@ fn normal_options(Settings { protocol, sizes, .. }: &Settings) -> Result<Vec<Opt
 
 impl Playground {
     /// Answers a question about this moment, such as `leader`, `changes` or `entry n2 5`; see
-    /// [`explain`](super::explain). The answer considers the last 20,000 steps, and its experiments take up to 500,000
+    /// [`explain`]. The answer considers the last 20,000 steps, and its experiments take up to 500,000
     /// more.
     ///
     /// # Errors
@@ -136,8 +135,7 @@ impl Playground {
     /// # Errors
     ///
     /// If the simulation refuses to repeat one of its own steps.
-    #[doc(hidden)]
-    pub fn explanations(&self) -> Result<Explanations<'_>, Refused> {
+    pub(crate) fn explanations(&self) -> Result<Explanations<'_>, Refused> {
         let end = self.steps();
         let mut past = self.timeline.branch_copy_at(self.current_branch(), end.saturating_sub(RECORDED_STEPS))?;
         let mut record = past.present().start_record();
@@ -173,8 +171,7 @@ impl Playground {
     }
 
     /// Says for each node whether it would win an election at this moment, and why.
-    #[doc(hidden)]
-    pub fn candidacies(&self) -> Vec<Candidacy> {
+    pub(crate) fn candidacies(&self) -> Vec<Candidacy> {
         let run = self.present();
         explain::candidacies(run.explain_source(), &run.start_record())
     }

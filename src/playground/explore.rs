@@ -10,7 +10,7 @@ use crate::playground::timeline::ObservedRun;
 use crate::protocol::explore::Explorable;
 use crate::sim::Refused;
 
-/// An [`Explorer`] of any protocol.
+/// An `Explorer` of any protocol.
 pub trait AnyExplorer: Debug {
     /// Continues until at least this many more moves were tried or the exploration is over.
     fn advance(&mut self, moves: u64) -> Status;
@@ -41,7 +41,6 @@ pub trait AnyExplorer: Debug {
 
     /// The most memory that the tables of the search need in addition while they grow, in bytes.
     #[cfg(not(target_arch = "wasm32"))]
-    #[doc(hidden)]
     fn bytes_to_grow(&self) -> u64 {
         self.progress().bytes
     }

@@ -14,7 +14,7 @@ use crate::types::{Span, Time};
 /// # Errors
 ///
 /// If the settings are not valid, or there is no such invariant.
-pub fn start_fault_run(
+pub(crate) fn start_fault_run(
     settings: &Settings,
     span: Span,
     fault_config: &FaultConfig,
@@ -28,16 +28,16 @@ pub fn start_fault_run(
 /// # Errors
 ///
 /// If there is no such protocol.
-pub fn swarm_variants(protocol: &str) -> Result<&'static [&'static [(&'static str, &'static str)]], Refused> {
+pub(crate) fn swarm_variants(protocol: &str) -> Result<&'static [&'static [(&'static str, &'static str)]], Refused> {
     Ok(entry(protocol)?.swarm_variants)
 }
 
-/// Replays a list of actions in a new cluster; see [`play`](crate::drive::replay::play).
+/// Replays a list of actions in a new cluster; see [`Replayer::play`](crate::drive::replay::Replayer::play).
 ///
 /// # Errors
 ///
 /// If the settings are not valid.
-pub fn replay_actions(
+pub(crate) fn replay_actions(
     settings: &Settings,
     actions: &[NumberedAction],
     end: Time,
@@ -49,7 +49,7 @@ pub fn replay_actions(
 }
 
 /// Whether these actions replace only the disks of nodes that all others have forgotten.
-pub fn replaces_disks_safely(settings: &Settings, actions: &[NumberedAction], invariant: &str) -> bool {
+pub(crate) fn replaces_disks_safely(settings: &Settings, actions: &[NumberedAction], invariant: &str) -> bool {
     let replay = || {
         let mut cluster = entry(&settings.protocol).ok()?.runner.start_replay(settings, invariant).ok()?;
         Some(Replayer::new(&mut *cluster, invariant).replaces_disks_safely(actions))
@@ -57,12 +57,12 @@ pub fn replaces_disks_safely(settings: &Settings, actions: &[NumberedAction], in
     actions.iter().all(|numbered| numbered.action.replaced_disk().is_none()) || replay() == Some(true)
 }
 
-/// Turns a run into a list of actions; see [`record`](crate::drive::replay::record).
+/// Turns a run into a list of actions; see [`Replayer::record`](crate::drive::replay::Replayer::record).
 ///
 /// # Errors
 ///
 /// If the settings are not valid.
-pub fn record_actions(
+pub(crate) fn record_actions(
     settings: &Settings,
     steps: &[TimedStep],
     end: Time,

@@ -21,40 +21,36 @@ mod any_run;
 pub(crate) mod client_history;
 pub mod explain;
 mod explanations;
-mod explore;
+pub(crate) mod explore;
 mod fault_runs;
 mod impossible_states;
-// Without the web app and the room, only "Why?" uses it, and that needs only a part.
-#[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
 pub(crate) mod outcomes;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod past_steps;
-mod registry;
+pub(crate) mod registry;
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) mod request_trace;
 mod set_by_name;
 pub mod settings;
+pub(crate) mod submission;
 pub mod timeline;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
-pub mod tla_trace;
+pub(crate) mod tla_trace;
 mod travel;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod unread_events;
 pub mod view;
 
-#[doc(hidden)]
-pub use client_history::{ClientRequest, KeyReport, LinearizabilityReport};
-#[doc(hidden)]
-pub use explore::{AnyExplorer, Schedule};
+pub(crate) use crate::drive::fault_run::AnyFaultRun;
+pub(crate) use client_history::LinearizabilityReport;
+pub(crate) use explore::{AnyExplorer, Schedule};
+pub(crate) use fault_runs::{record_actions, replaces_disks_safely, replay_actions, start_fault_run, swarm_variants};
 pub use registry::add;
-#[doc(hidden)]
-pub use registry::{InvariantCard, ProtocolCard, bugs, card, fuzzed_options, invariants, own_protocol, protocols};
-#[doc(hidden)]
-pub use {
-    crate::drive::fault_run::AnyFaultRun,
-    fault_runs::{record_actions, replaces_disks_safely, replay_actions, start_fault_run, swarm_variants},
+pub(crate) use registry::{
+    InvariantCard, ProtocolCard, bugs, card, fuzzed_options, invariants, own_protocol, protocols,
 };
+#[cfg(target_arch = "wasm32")]
+pub(crate) use submission::Submission;
 
 use std::any::Any;
 
@@ -72,8 +68,7 @@ use crate::protocol::view::{Kind, Retry};
 use crate::sim::{Links, Refusal, Refused, Roles, Step, read_as_typed, split_steps};
 use crate::types::{MessageId, NodeId, Process, Span, Time, read_switch};
 use any_run::AnyRun;
-#[doc(hidden)]
-pub use explanations::Explanations;
+pub(crate) use explanations::Explanations;
 #[cfg(any(target_arch = "wasm32", feature = "cli"))]
 pub(crate) use impossible_states::{given_logs, inferred_terms};
 pub(crate) use impossible_states::{impossible_states, impossible_terms, keep_default_terms};
@@ -100,8 +95,7 @@ pub fn open(settings: &Settings) -> Result<Playground, SettingsError> {
 /// # Errors
 ///
 /// As [`open`].
-#[doc(hidden)]
-pub fn validate(settings: &Settings) -> Result<(), SettingsError> {
+pub(crate) fn validate(settings: &Settings) -> Result<(), SettingsError> {
     registry::entry(&settings.protocol)?.runner.validate(settings).map_err(|error| settings.name_owner(error))
 }
 
@@ -137,8 +131,7 @@ impl Playground {
     /// # Errors
     ///
     /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    #[doc(hidden)]
-    pub fn step_until(&mut self, until: Time) -> Result<bool, Refused> {
+    pub(crate) fn step_until(&mut self, until: Time) -> Result<bool, Refused> {
         self.timeline.step_until(until)
     }
 
@@ -148,38 +141,32 @@ impl Playground {
     }
 
     /// How many steps the run has had.
-    #[doc(hidden)]
-    pub fn steps(&self) -> u64 {
+    pub(crate) fn steps(&self) -> u64 {
         self.timeline.present().steps()
     }
 
     /// What the last step did. Its cause and its disk writes are included only after [`Playground::record`].
-    #[doc(hidden)]
-    pub fn transition(&self) -> Transition {
+    pub(crate) fn transition(&self) -> Transition {
         self.present().transition()
     }
 
     /// The rules of Raft that the last step has fired: for each its number, how many values follow, and the values.
-    #[doc(hidden)]
-    pub fn rules(&self) -> &[u64] {
+    pub(crate) fn rules(&self) -> &[u64] {
         self.present().rules()
     }
 
     /// What an injected bug has made a node do in the last step.
-    #[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
     pub(crate) fn breach(&self) -> Option<crate::protocol::Breach> {
         self.present().breach()
     }
 
     /// The slots near the end of the log whose put or delete the store has refused.
-    #[doc(hidden)]
-    pub fn refused_slots(&self) -> &[u64] {
+    pub(crate) fn refused_slots(&self) -> &[u64] {
         self.present().refused()
     }
 
     /// The slots near the end of the logs that repeat the request of an earlier slot.
-    #[doc(hidden)]
-    pub fn retries(&self) -> Vec<Retry> {
+    pub(crate) fn retries(&self) -> Vec<Retry> {
         self.present().retries()
     }
 
@@ -188,8 +175,7 @@ impl Playground {
     /// # Errors
     ///
     /// If the moment has passed, or the run has no such moment.
-    #[doc(hidden)]
-    pub fn advance_to(&mut self, when: Moment) -> Result<(), Refused> {
+    pub(crate) fn advance_to(&mut self, when: Moment) -> Result<(), Refused> {
         self.timeline.advance_to(when)
     }
 
@@ -231,19 +217,8 @@ impl Playground {
     /// # Errors
     ///
     /// If the step is not possible in the current state. Nothing changes then.
-    #[doc(hidden)]
-    pub fn apply_step(&mut self, step: Step) -> Result<(), Refused> {
+    pub(crate) fn apply_step(&mut self, step: Step) -> Result<(), Refused> {
         self.timeline.apply(step)
-    }
-
-    /// Makes a client send a request.
-    ///
-    /// # Errors
-    ///
-    /// As [`Playground::apply`].
-    #[doc(hidden)]
-    pub fn submit(&mut self, command: &Submission<'_>) -> Result<(), Refused> {
-        self.apply_step(command.step()?)
     }
 
     /// The state of the cluster for display. Shows the part of the logs that starts at `from_slot`, or else their ends.
@@ -257,8 +232,7 @@ impl Playground {
 
     /// Like [`Playground::view`], but without messages and without [`View::timeline`]. Fast enough to call after every
     /// event: thousands of messages can wait for a paused node.
-    #[doc(hidden)]
-    pub fn view_without_messages(&self, from_slot: Option<u64>) -> View {
+    pub(crate) fn view_without_messages(&self, from_slot: Option<u64>) -> View {
         self.brief_view(from_slot, ShownKeys::All)
     }
 
@@ -300,27 +274,23 @@ impl Playground {
     /// # Errors
     ///
     /// If no message with this id is in flight or was lost recently.
-    #[doc(hidden)]
-    pub fn message(&self, id: &str) -> Result<MessageDetails, Refused> {
+    pub(crate) fn message(&self, id: &str) -> Result<MessageDetails, Refused> {
         Ok(self.present().message(id.parse()?)?)
     }
 
     /// The settings with which the run was started.
-    #[doc(hidden)]
-    pub fn settings(&self) -> &Settings {
+    pub(crate) fn settings(&self) -> &Settings {
         &self.settings
     }
 
     /// The recorded steps up to this moment.
-    #[doc(hidden)]
-    pub fn script(&self) -> &[RecordedStep] {
+    pub(crate) fn script(&self) -> &[RecordedStep] {
         self.timeline.script()
     }
 
     /// From now on keeps every client request for [`Playground::requests`], and the details that
     /// [`Playground::transition`] and traces need.
-    #[doc(hidden)]
-    pub fn record(&mut self) {
+    pub(crate) fn record(&mut self) {
         self.timeline.record(|present| present.record());
     }
 
@@ -336,8 +306,7 @@ impl Playground {
     ///
     /// If the specification does not allow what happened, or the run is not one of Raft.
     #[cfg(not(target_arch = "wasm32"))]
-    #[doc(hidden)]
-    pub fn record_tla_step(&self, trace: &mut crate::playground::tla_trace::TlaTrace) -> Result<(), Refused> {
+    pub(crate) fn record_tla_step(&self, trace: &mut crate::playground::tla_trace::TlaTrace) -> Result<(), Refused> {
         match self.typed() {
             Some(run) => trace.record_step(run.cluster()),
             None => Err(Refused(format!(
@@ -348,26 +317,22 @@ impl Playground {
     }
 
     /// Every client request since [`Playground::record`].
-    #[doc(hidden)]
-    pub fn requests(&self) -> Vec<&RequestRow> {
+    pub(crate) fn requests(&self) -> Vec<&RequestRow> {
         self.present().requests()
     }
 
     /// The options that can be changed while the cluster runs, with their current values.
-    #[doc(hidden)]
-    pub fn options(&self) -> Vec<OptionCard> {
+    pub(crate) fn options(&self) -> Vec<OptionCard> {
         self.present().options()
     }
 
     /// The names of the injected bugs that are on, see [`bugs`]; `none` if there are none.
-    #[doc(hidden)]
-    pub fn bug(&self) -> String {
+    pub(crate) fn bug(&self) -> String {
         self.present().bug()
     }
 
     /// The metrics of each node up to this moment; see [`crate::metrics`].
-    #[doc(hidden)]
-    pub fn metrics(&self) -> Metrics {
+    pub(crate) fn metrics(&self) -> Metrics {
         self.present().metrics()
     }
 
@@ -377,7 +342,6 @@ impl Playground {
     }
 
     /// How this invariant was broken up to this moment, for translations.
-    #[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
     pub(crate) fn violation_kind(&self, invariant: &str) -> Option<&ViolationKind> {
         self.present().violation_kind(invariant)
     }
@@ -409,15 +373,13 @@ impl Playground {
     /// # Errors
     ///
     /// If an invariant is violated already, or schedules cannot be explored from this state.
-    #[doc(hidden)]
-    pub fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused> {
+    pub(crate) fn explore(&self, bounds: Bounds, search: Search) -> Result<Box<dyn AnyExplorer>, Refused> {
         self.present().explore(bounds, search)
     }
 
     /// Checks whether the answers to clients since [`Playground::record`] are linearizable. `steps` limits the search
     /// for each key; see [`crate::check::linearizability`].
-    #[doc(hidden)]
-    pub fn check_linearizability(&self, steps: u64) -> LinearizabilityReport {
+    pub(crate) fn check_linearizability(&self, steps: u64) -> LinearizabilityReport {
         client_history::check(self, steps).0
     }
 
@@ -440,14 +402,12 @@ impl Playground {
 
     /// The steps that deliver all messages on these links, the oldest first; see
     /// [`Cluster::delivery_steps`](crate::sim::Cluster::delivery_steps).
-    #[doc(hidden)]
-    pub fn delivery_steps(&self, links: Links) -> Vec<Step> {
+    pub(crate) fn delivery_steps(&self, links: Links) -> Vec<Step> {
         self.present().delivery_steps(links)
     }
 
     /// The oldest message on a link, of this kind or of any.
-    #[doc(hidden)]
-    pub fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId> {
+    pub(crate) fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId> {
         self.present().oldest_message(from, to, kind)
     }
 
@@ -456,8 +416,7 @@ impl Playground {
     /// # Errors
     ///
     /// If the text is not a step, or no node has the role.
-    #[doc(hidden)]
-    pub fn parse_step(&self, text: &str) -> Result<Step, Refused> {
+    pub(crate) fn parse_step(&self, text: &str) -> Result<Step, Refused> {
         Ok(self.parse_as_typed(text)?.0)
     }
 
@@ -488,40 +447,5 @@ impl Playground {
             return Err(format!("`{name} = {value}` is invalid: expected true or false"));
         }
         Ok(())
-    }
-}
-
-/// A client request as a form has it: unchecked texts.
-#[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
-pub struct Submission<'a> {
-    /// The client: `c1`.
-    pub client: &'a str,
-    /// `put`, `get` or `delete`.
-    pub op: &'a str,
-    /// The key.
-    pub key: &'a str,
-    /// The value of a put.
-    pub value: Option<&'a str>,
-    /// The node to ask first: `n3`.
-    pub to: Option<&'a str>,
-    /// How to answer a get: `index`. The default is the `reads` option of the cluster.
-    pub by: Option<&'a str>,
-}
-
-impl Submission<'_> {
-    pub(crate) fn step(&self) -> Result<Step, String> {
-        let command = match (self.op, self.value) {
-            ("put", Some(value)) => Command::read(&["put", self.key, value])?,
-            ("put", None) => return Err("a put needs a value".to_string()),
-            ("get" | "delete", _) => Command::read(&[self.op, self.key])?,
-            (other, _) => return Err(format!("unknown operation `{other}`: expected put, get or delete")),
-        };
-        let to = self.to.map(str::parse).transpose()?;
-        if self.by.is_some() && self.op != "get" {
-            return Err(format!("`by` applies only to a get, not to a {}", self.op));
-        }
-        let read = self.by.map(str::parse).transpose()?;
-        Ok(Step::Request { client: self.client.parse()?, command, to, read })
     }
 }

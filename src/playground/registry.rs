@@ -200,7 +200,7 @@ where
 }
 
 /// The name of the first protocol that this program has [added](add). The command line uses it by default.
-pub fn own_protocol() -> Option<&'static str> {
+pub(crate) fn own_protocol() -> Option<&'static str> {
     ADDED.read().unwrap_or_else(std::sync::PoisonError::into_inner).first().map(|entry| entry.vocabulary.protocol)
 }
 
@@ -242,7 +242,7 @@ pub struct ProtocolCard {
 
 impl ProtocolCard {
     /// The kinds of messages that a script can name. The legend's `AppendEntries, empty` is the kind `AppendEntries`.
-    pub fn messages(&self) -> Vec<&'static str> {
+    pub(crate) fn messages(&self) -> Vec<&'static str> {
         let mut kinds: Vec<&str> = self.words.messages.iter().filter_map(|word| word.name.split(',').next()).collect();
         kinds.dedup();
         kinds
@@ -298,6 +298,6 @@ pub fn invariants(protocol: &str) -> Result<Vec<InvariantCard>, SettingsError> {
 /// # Errors
 ///
 /// If there is no such protocol.
-pub fn fuzzed_options(protocol: &str) -> Result<&'static [(&'static str, &'static str)], SettingsError> {
+pub(crate) fn fuzzed_options(protocol: &str) -> Result<&'static [(&'static str, &'static str)], SettingsError> {
     Ok(entry(protocol)?.fuzzed_options)
 }

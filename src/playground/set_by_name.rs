@@ -140,8 +140,7 @@ impl Settings {
     ///
     /// If no protocol has such processes.
     #[must_use]
-    #[doc(hidden)]
-    pub fn with(mut self, name: &str, count: u64) -> Self {
+    pub(crate) fn with(mut self, name: &str, count: u64) -> Self {
         let kinds = process_kinds();
         let index = kinds.iter().position(|known| *known == name).expect("the name of a kind of process");
         set_in_order(&mut self.sizes, &kinds, index, count);
@@ -150,8 +149,7 @@ impl Settings {
 
     /// These settings with the preset `practice` replaced by its options. Options that are set explicitly stay.
     #[must_use]
-    #[doc(hidden)]
-    pub fn expand_preset(mut self) -> Self {
+    pub(crate) fn expand_preset(mut self) -> Self {
         if std::mem::take(&mut self.practice)
             && let Ok(entry) = registry::entry(&self.protocol)
         {
@@ -167,16 +165,14 @@ impl Settings {
     /// These settings without injected bugs and without changed safety options. If a run still violates an invariant
     /// with them, the cause is something else.
     #[must_use]
-    #[doc(hidden)]
-    pub fn without_unsafe_options(mut self) -> Self {
+    pub(crate) fn without_unsafe_options(mut self) -> Self {
         self.options.retain(|(name, _)| !Settings::is_unsafe_option(name));
         self.bug = None;
         self
     }
 
     /// Whether `set NAME VALUE` can make the protocol unsafe: it injects a bug or changes a safety option.
-    #[doc(hidden)]
-    pub fn is_unsafe_option(name: &str) -> bool {
+    pub(crate) fn is_unsafe_option(name: &str) -> bool {
         name == "bug" || all_options().iter().any(|(known, is_unsafe)| *is_unsafe && *known == name)
     }
 }

@@ -13,8 +13,7 @@ impl Playground {
     /// # Errors
     ///
     /// If the run ends before.
-    #[doc(hidden)]
-    pub fn seek(&mut self, steps: u64) -> Result<(), Refused> {
+    pub(crate) fn seek(&mut self, steps: u64) -> Result<(), Refused> {
         self.timeline.seek(steps)
     }
 
@@ -33,8 +32,7 @@ impl Playground {
     /// # Errors
     ///
     /// As [`Playground::seek`].
-    #[doc(hidden)]
-    pub fn seek_slice(&mut self, steps: u64, limit: u64) -> Result<bool, Refused> {
+    pub(crate) fn seek_slice(&mut self, steps: u64, limit: u64) -> Result<bool, Refused> {
         self.timeline.seek_slice(steps, limit)
     }
 
@@ -43,15 +41,13 @@ impl Playground {
     /// # Errors
     ///
     /// As [`Playground::seek_time`].
-    #[doc(hidden)]
-    pub fn seek_time_slice(&mut self, at: Time, limit: u64) -> Result<bool, Refused> {
+    pub(crate) fn seek_time_slice(&mut self, at: Time, limit: u64) -> Result<bool, Refused> {
         self.timeline.seek_time_slice(at, limit)
     }
 
     /// Removes everything after `end` from the current branch, and all but the first `lines` played lines of the
     /// script.
-    #[doc(hidden)]
-    pub fn truncate_after(&mut self, end: (u64, Time), lines: usize) {
+    pub(crate) fn truncate_after(&mut self, end: (u64, Time), lines: usize) {
         self.timeline.truncate_after(end, lines);
     }
 
@@ -60,54 +56,37 @@ impl Playground {
     /// # Errors
     ///
     /// If the run has no such moment.
-    #[doc(hidden)]
-    pub fn seek_moment(&mut self, when: Moment) -> Result<(), Refused> {
+    pub(crate) fn seek_moment(&mut self, when: Moment) -> Result<(), Refused> {
         self.timeline.seek_moment(when)
     }
 
-    /// Goes back by one event. Returns false at the start of the run.
-    ///
-    /// # Errors
-    ///
-    /// None: the run has been at that moment, and a replay repeats steps that succeeded.
-    #[doc(hidden)]
-    pub fn step_back(&mut self) -> Result<bool, Refused> {
-        self.timeline.step_back()
-    }
-
     /// The number of steps just after the last key event before this moment.
-    #[doc(hidden)]
-    pub fn previous_key_event(&self) -> Option<u64> {
+    pub(crate) fn previous_key_event(&self) -> Option<u64> {
         self.timeline.previous_key_event()
     }
 
     /// The number of steps just after the next key event, if the branch has one.
-    #[doc(hidden)]
-    pub fn next_key_event(&self) -> Option<u64> {
+    pub(crate) fn next_key_event(&self) -> Option<u64> {
         self.timeline.next_key_event()
     }
 
     /// Whether the last step was a key event.
-    #[doc(hidden)]
-    pub fn is_key_event(&self) -> bool {
+    pub(crate) fn is_key_event(&self) -> bool {
         self.timeline.is_key_event()
     }
 
     /// Whether the run is at the end of its branch: the next event will be new, not a replay.
-    #[doc(hidden)]
-    pub fn is_live(&self) -> bool {
+    pub(crate) fn is_live(&self) -> bool {
         self.timeline.is_live()
     }
 
     /// How far the branch was simulated: a number of steps and a time.
-    #[doc(hidden)]
-    pub fn end(&self) -> (u64, Time) {
+    pub(crate) fn end(&self) -> (u64, Time) {
         self.timeline.end()
     }
 
     /// The present moment, always with its number of steps.
-    #[doc(hidden)]
-    pub fn exact_moment(&self) -> Moment {
+    pub(crate) fn exact_moment(&self) -> Moment {
         self.timeline.exact_moment()
     }
 
@@ -143,8 +122,7 @@ impl Playground {
     /// # Errors
     ///
     /// If the run has no such moment.
-    #[doc(hidden)]
-    pub fn rewind_to(&mut self, when: Moment) -> Result<(), Refused> {
+    pub(crate) fn rewind_to(&mut self, when: Moment) -> Result<(), Refused> {
         self.timeline.rewind_to(when)
     }
 
@@ -176,8 +154,7 @@ impl Playground {
     /// # Errors
     ///
     /// If there is no such branch, or the name is too long or has more than one line.
-    #[doc(hidden)]
-    pub fn rename(&mut self, id: u32, name: &str) -> Result<(), Refused> {
+    pub(crate) fn rename(&mut self, id: u32, name: &str) -> Result<(), Refused> {
         self.timeline.rename(id, name)
     }
 
@@ -186,8 +163,7 @@ impl Playground {
     /// # Errors
     ///
     /// If there is no such branch, or it is the current one.
-    #[doc(hidden)]
-    pub fn delete(&mut self, id: u32) -> Result<(), Refused> {
+    pub(crate) fn delete(&mut self, id: u32) -> Result<(), Refused> {
         self.timeline.delete(id)
     }
 
@@ -196,8 +172,7 @@ impl Playground {
     /// # Errors
     ///
     /// If one of the branches does not exist.
-    #[doc(hidden)]
-    pub fn compare(&self, left: u32, right: u32) -> Result<Difference, Refused> {
+    pub(crate) fn compare(&self, left: u32, right: u32) -> Result<Difference, Refused> {
         let common = self.timeline.common_steps(left, right)?;
         let next = |id| Ok::<_, Refused>(self.timeline.branch_copy_at(id, common)?.next_known_step());
         let after = |id| {
@@ -225,8 +200,7 @@ impl Playground {
     }
 
     /// The current branch as a strip that is divided into `places` of equal length.
-    #[doc(hidden)]
-    pub fn strip(&self, places: u32) -> Strip {
+    pub(crate) fn strip(&self, places: u32) -> Strip {
         self.timeline.strip(places)
     }
 
@@ -235,8 +209,7 @@ impl Playground {
     /// # Errors
     ///
     /// If there is no such branch.
-    #[doc(hidden)]
-    pub fn branch_script(&self, id: u32) -> Result<BranchScript<'_>, Refused> {
+    pub(crate) fn branch_script(&self, id: u32) -> Result<BranchScript<'_>, Refused> {
         self.timeline.branch_script(id)
     }
 
@@ -246,8 +219,7 @@ impl Playground {
     /// # Errors
     ///
     /// If the other run has different settings.
-    #[doc(hidden)]
-    pub fn import_branch(&mut self, other: Playground, name: &str, scenario: usize) -> Result<(), Refused> {
+    pub(crate) fn import_branch(&mut self, other: Playground, name: &str, scenario: usize) -> Result<(), Refused> {
         if other.settings != self.settings {
             return Err(Refused("cannot add the other run as a branch of this one: its settings differ".to_string()));
         }
@@ -256,33 +228,28 @@ impl Playground {
     }
 
     /// The id of the current branch.
-    #[doc(hidden)]
-    pub fn current_branch(&self) -> u32 {
+    pub(crate) fn current_branch(&self) -> u32 {
         self.timeline.current_branch()
     }
 
     /// Whether an invariant has been violated by this moment.
-    #[doc(hidden)]
-    pub fn has_violation(&self) -> bool {
+    pub(crate) fn has_violation(&self) -> bool {
         self.timeline.present().has_violation()
     }
 
     /// Records that a line of a script was played by the steps since `from`.
-    #[doc(hidden)]
-    pub fn mark_line_played(&mut self, line: usize, from: u64) {
+    pub(crate) fn mark_line_played(&mut self, line: usize, from: u64) {
         self.timeline.mark_line_played(line, from);
     }
 
     /// Lets the script play this line and later ones again. A rewind to a moment keeps the lines that were played at
     /// this very moment.
-    #[doc(hidden)]
-    pub fn continue_with_line(&mut self, line: usize) {
+    pub(crate) fn continue_with_line(&mut self, line: usize) {
         self.timeline.continue_with_line(line);
     }
 
     /// The lines of the script that were played by this moment.
-    #[doc(hidden)]
-    pub fn played_lines(&self) -> &[PlayedLine] {
+    pub(crate) fn played_lines(&self) -> &[PlayedLine] {
         self.timeline.played_lines()
     }
 }

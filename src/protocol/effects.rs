@@ -54,6 +54,7 @@ pub enum After {
 
 /// A node's answer to a client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum Answer {
     /// The command was committed and applied, with this outcome.
     Done(Outcome),
@@ -102,8 +103,7 @@ impl<P: Protocol> Default for Effects<P> {
 
 impl<P: Protocol> Effects<P> {
     /// An empty list that ignores notes, for a caller that only drives nodes.
-    #[doc(hidden)]
-    pub fn without_notes() -> Self {
+    pub(crate) fn without_notes() -> Self {
         Effects { keep_notes: false, ..Effects::default() }
     }
 
@@ -150,8 +150,7 @@ impl<P: Protocol> Effects<P> {
     }
 
     /// Reports an event that is expensive to create. `note` runs only if notes are kept.
-    #[doc(hidden)]
-    pub fn note_with(&mut self, note: impl FnOnce() -> P::Note) {
+    pub(crate) fn note_with(&mut self, note: impl FnOnce() -> P::Note) {
         if self.keep_notes {
             self.list.push(Effect::Note(note()));
         }
@@ -233,8 +232,7 @@ impl<P: Protocol> Effects<P> {
     }
 
     /// The effects so far.
-    #[doc(hidden)]
-    pub fn as_slice(&self) -> &[Effect<P>] {
+    pub(crate) fn as_slice(&self) -> &[Effect<P>] {
         &self.list
     }
 }

@@ -94,6 +94,7 @@ pub trait Explorable:
 
 /// What a timer does when it fires. An exploration has a separate limit for each kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum TimerKind {
     /// Starts a new epoch, such as an election. Limited by the highest epoch.
     Epoch,

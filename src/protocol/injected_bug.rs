@@ -73,6 +73,7 @@ pub(crate) use injected_bugs;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum Need {
     /// A node crashes.
     Crash,
@@ -112,7 +113,7 @@ pub struct Bugs {
     injected: u64,
     /// One bit for each [`AddedRule`](super::AddedRule) that is off.
     pub(super) rules_off: u64,
-    /// Raft's option of this name, for which its public `Config` cannot get a field.
+    /// Raft's option of this name.
     pub(crate) extra_noops: u64,
 }
 
@@ -155,18 +156,18 @@ impl Bugs {
 #[cfg(not(feature = "bugs"))]
 impl Bugs {
     /// Whether the bug at this position is on: never in this build.
-    pub const fn has(self, _: u8) -> bool {
+    pub(crate) const fn has(self, _: u8) -> bool {
         false
     }
 
     /// Whether any bug is on: never in this build.
-    pub const fn any(self) -> bool {
+    pub(crate) const fn any(self) -> bool {
         false
     }
 
     /// Returns the set as it is, since this build has no bugs.
     #[must_use]
-    pub const fn with(self, _: u8) -> Self {
+    pub(crate) const fn with(self, _: u8) -> Self {
         self
     }
 }

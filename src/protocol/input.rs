@@ -33,6 +33,7 @@ pub enum Input<P: Protocol> {
 
 /// A command from an operator to one node: `tell n1 transfer n3`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum AdminCommand {
     /// Act as if the election timer had fired: start an election now, or a pre-vote if that is on.
     Campaign,

@@ -92,6 +92,7 @@ impl Contradiction {
 }
 
 /// The cluster after a step that changed a node. If a step changes several nodes, there is one `NodeChange` for each.
+#[non_exhaustive]
 pub struct NodeChange<'a, P: Protocol> {
     /// The node that the step changed.
     pub node: NodeId,
@@ -142,6 +143,7 @@ pub trait StepContext<P: Protocol> {
 
 /// Which kinds of events a step produced.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
 pub struct StepActivity {
     /// The node reported notes.
     pub noted: bool,

@@ -52,31 +52,27 @@ pub(crate) use breach::{Breach, HarmlessIf};
 pub use durable::{Durable, InitialDisk, TimerName};
 pub use effects::{After, Answer, Effect, Effects};
 pub(crate) use evidence::{Evidence, command_fact, earlier_fact};
-#[doc(hidden)]
-pub use initial_state::InitialState;
+pub(crate) use initial_state::InitialState;
 pub(crate) use initial_state::{InitialContent, InitialMembers};
 pub(crate) use injected_bug::injected_bugs;
 pub use injected_bug::{Bug, NO_BUG};
+pub use injected_bug::{Bugs, Need};
 pub use input::{AdminCommand, Input};
+pub use invariant::StepActivity;
 pub use invariant::{ANY_CHANGE, CheckResult, Claim, Contradiction, Invariant, NodeChange, StepContext};
+pub(crate) use mechanism::{Mechanism, StatedRule};
 pub use option::ProtocolOption;
 pub(crate) use reason::{Awaited, Delays, Point, Statement};
+pub(crate) use reason::{Claims, Topic, UncommittedEntry};
 pub use reason::{ClusterState, Explanation, Reason};
 pub(crate) use remark::{Reaction, Remark, already_counted, known_entries, known_request, note_that, nothing_new};
+pub(crate) use sentence::listed;
 pub(crate) use sentence::{
     NodeName, Part, Sentence, claim, declare, fact, impl_part, node_id, reason, refusal, sentence, violation,
 };
 pub use sentence::{Refusal, Value, Values};
 pub use sizes::{FromSizes, ProcessKind};
 pub(crate) use storable::storable;
-#[doc(hidden)]
-pub use {
-    injected_bug::{Bugs, Need},
-    invariant::StepActivity,
-    mechanism::{Mechanism, StatedRule},
-    reason::{Claims, Topic, UncommittedEntry},
-    sentence::listed,
-};
 
 use std::fmt::Debug;
 use std::hash::Hash;

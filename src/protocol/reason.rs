@@ -9,6 +9,7 @@ use crate::protocol::{Mechanism, NodeName, Protocol, Sentence, StatedRule, claim
 use crate::types::{ClientId, NodeId, NodeSet, Spread, Time};
 
 /// The state of the cluster that a protocol explains.
+#[non_exhaustive]
 pub struct ClusterState<'a, P: Protocol> {
     /// The current configuration.
     pub config: &'a P::Config,
@@ -85,40 +86,31 @@ pub enum Topic<'a> {
     /// Which nodes ever try to lead, if not all do. The answer is in `electable`.
     Candidates,
     /// A new leader has proposed a command again that some of its supporters had accepted.
-    #[doc(hidden)]
     Adopted { leader: NodeId, slot: u64, command: &'a str, from: NodeSet },
     /// A leader has proposed its own command, because none of its supporters had accepted an earlier leader's.
-    #[doc(hidden)]
     NothingToAdopt { leader: NodeId, slot: u64, command: &'a str, from: NodeSet },
     /// These nodes have had to give up so many attempts to lead.
-    #[doc(hidden)]
     Duel { nodes: NodeSet, count: u64, since: Time },
     /// Which node is meant to lead this epoch.
     Turn(u64),
     /// What follows from the fact that these nodes hear nothing from their leader.
     Unreached(NodeSet),
     /// A node has removed a command from its log, when it `restarted` or else when its timer ran out.
-    #[doc(hidden)]
     Withdrawn { node: NodeId, command: &'a str, at: Time, restarted: bool },
     /// The timestamp of the last write of a key in a node's copy, and why that wins if a `rival` has a lower one.
-    #[doc(hidden)]
     LastWrite { node: NodeId, key: &'a str, rival: Option<(&'a Command, Timestamp)> },
     /// Which writes of other nodes this one lacks, if there is no log that would show it.
-    #[doc(hidden)]
     MissingWrites(NodeId),
     /// Which nodes can become leader with the present logs, in `electable`. The first claim names them. Not asked in a
     /// run with an injected bug.
-    #[doc(hidden)]
     Electable,
     /// Why an uncommitted entry stays, if that is certain. Asked only while the assumptions of the protocol hold and
     /// no node is writing to its disk.
-    #[doc(hidden)]
     Safe(UncommittedEntry<'a>),
 }
 
 /// The entry of `holder` in a slot, with what the state of the nodes does not show.
 #[derive(Clone, Copy)]
-#[doc(hidden)]
 #[non_exhaustive]
 pub struct UncommittedEntry<'a> {
     pub(crate) holder: NodeId,

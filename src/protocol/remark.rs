@@ -1,8 +1,7 @@
 //! What a node adds to the sentence of an event.
 //!
-//! Links name events by their numbers, so a protocol that has been released cannot report further events, and its notes
-//! cannot get further fields. A remark says more in an event that exists anyway. It never affects the run, and only
-//! runs that somebody observes have any.
+//! Links name events by their numbers, so a protocol that has been released cannot report further events. A remark
+//! says more in an event that exists anyway. It never affects the run, and only runs that somebody observes have any.
 
 use crate::protocol::view::Description;
 use crate::protocol::{Sentence, reason, sentence};

@@ -249,7 +249,7 @@ impl NodeSet {
 }
 
 /// Joins names for a sentence: `n1`, `n1 and n2`, `n1, n2 and n3`. Without names: `none`.
-pub fn listed<T: ToString>(names: impl IntoIterator<Item = T>) -> String {
+pub(crate) fn listed<T: ToString>(names: impl IntoIterator<Item = T>) -> String {
     let names: Vec<String> = names.into_iter().map(|name| name.to_string()).collect();
     match &names[..] {
         [] => "none".to_string(),

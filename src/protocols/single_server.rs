@@ -4,8 +4,8 @@
 //! in which you would write them:
 //!
 //! 1. the state of a node in memory: [`SingleServer`];
-//! 2. what surrounds it: settings (`Config`), disk (`Disk`), messages (`Message`) and timers (`Timer`);
-//! 3. the events that it reports to observers: `Note`;
+//! 2. what surrounds it: settings ([`Config`]), disk ([`Disk`]), messages ([`Message`]) and timers ([`Timer`]);
+//! 3. the events that it reports to observers: [`Note`];
 //! 4. its rules: [`Protocol`], above all [`Protocol::handle`];
 //! 5. hashes of its state for the model checker: [`Explorable`].
 //!
@@ -42,7 +42,6 @@ pub struct SingleServer {
 
 /// The settings of the protocol: none. Most protocols have at least the number of nodes here.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[doc(hidden)]
 pub struct Config;
 
 impl FromSizes for Config {
@@ -56,7 +55,6 @@ impl FromSizes for Config {
 
 /// The data on disk: the part of the log that a crash does not delete.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[doc(hidden)]
 pub struct Disk {
     log: PersistentVec<Arc<Request>>,
 }
@@ -80,7 +78,7 @@ impl Durable for Disk {
 /// The messages between nodes: none, since there is only one node. An enum without variants has no values, so the
 /// functions below can never run.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[doc(hidden)]
+#[non_exhaustive]
 pub enum Message {}
 
 impl DescribeMessage for Message {
@@ -99,7 +97,7 @@ impl DescribeMessage for Message {
 
 /// The timers of the server: none, since it never waits for another node.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-#[doc(hidden)]
+#[non_exhaustive]
 pub enum Timer {}
 
 impl TimerName for Timer {
@@ -112,7 +110,7 @@ impl TimerName for Timer {
 
 /// An event that the server reports to observers. Notes never change how the server behaves.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[doc(hidden)]
+#[non_exhaustive]
 pub enum Note {
     /// The server applied a request: its position in the log, the request, and the result.
     Applied(u64, Arc<Request>, Outcome),

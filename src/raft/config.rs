@@ -3,21 +3,18 @@
 //! Raft starts with the rules of Figure 2, which beginners learn first, and its extensions are options. The preset
 //! `practice` sets those of production clusters.
 
-// `Config` is public, so a new field would break users' struct literals. New options are therefore stored in the
-// private part of `Config::bugs`, in one of two ways.
-//
 // To add a rule that is on by default, and off in runs that were saved earlier (each protocol has room for 64):
 //
 // 1. Declare an `AddedRule` in this file, with the next free number.
 // 2. In `src/raft/show/options.rs`, add an `added_rule_option!` to `OPTIONS`. The option is on by default.
-// 3. Guard the new behavior with `config.follows(NAME)`. It must work with the existing messages, because a new variant
-//    or field of `Message` needs a major version.
+// 3. Guard the new behavior with `config.follows(NAME)`. If it changes `Message`, real nodes of the last release must
+//    still understand it: see "Disk and wire formats" in `docs/CONTRIBUTING/releasing.md`.
 // 4. In `src/scenario/format.rs`, raise `FORMAT` and add a row to `ADDED_RULES`, which turns the option off for runs
 //    that were saved earlier. Scenario files stay as they are.
 // 5. Let the fuzzer turn the option off, in `SWARM_VARIANTS` in `src/raft/show/options.rs`. If a cluster needs the rule
 //    to stay safe or to recover, give that reason in `EXCEPTIONS` in `tests/native/swarm_reach.rs` instead.
 // 6. Update the `format` lines in `docs/scenarios.md` and `docs/scenarios/reference.md`, and list the option under
-//    "Compatibility options" in `docs/upgrading.md`.
+//    "Compatibility options" in `docs/stored-data.md`.
 // 7. Regenerate the options table, and run `cargo test`. If the rule changes runs of built-in scenarios, review and
 //    accept their hashes. The `released::` tests must pass unchanged.
 //
@@ -25,18 +22,15 @@
 //
 // Its default must be what Raft has done so far. Saved runs then replay unchanged, and `FORMAT` stays as it is.
 //
-// 1. In `src/protocol/injected_bug.rs`, add a field `pub(crate) NAME: u64` (or `bool`) to `Bugs`. If its default isn't
-//    0 or `false`, implement `Default` by hand.
-// 2. In the same file, treat it like `extra_noops`: in `Bugs::replace`, or else setting `bug` resets the option, and in
-//    `Bugs::hash`, so that existing fingerprints stay the same.
-// 3. In `src/raft/show/options.rs`, add a `ProtocolOption` like that of `extra_noops` to `OPTIONS`. That makes it
-//    available in scenario files, `set` steps, `swarm --set`, links and the Lab.
-// 4. In the same file, make `with_preset` take the option from the preset, as it does `extra_noops`.
-// 5. Read `config.bugs.NAME` in the algorithm. As above, it must work with the existing messages. If it changes a rule
-//    or a timeout that "Why?" reasons about, read it in `src/raft/show/why/` too.
-// 6. Let the fuzzer set another value in `SWARM_VARIANTS`, or give a reason in `EXCEPTIONS`, as in step 5 above. A new
+// 1. Add a field to `Config`, with its default in `Config::new`.
+// 2. In `src/raft/show/options.rs`, add an `option!` to `OPTIONS`. That makes it available in scenario files, `set`
+//    steps, `swarm --set`, links and the Lab.
+// 3. Read the field in the algorithm. If it changes a rule or a timeout that "Why?" reasons about, read it in
+//    `src/raft/show/why/` too.
+// 4. Let the fuzzer set another value in `SWARM_VARIANTS`, or give a reason in `EXCEPTIONS`, as in step 5 above. A new
 //    variant changes the fuzzer's runs, so raise `SEEDS` in `tests/native/swarm_reach.rs` if they miss a rare event.
-// 7. Regenerate the options table, and run `cargo test`. No hash in `tests/golden/` may change.
+// 5. Regenerate the options table, and run `cargo test`. No hash of a run may change. The model checker's fingerprints
+//    do change, because they cover the whole `Config`.
 //
 // docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 

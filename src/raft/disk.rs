@@ -40,7 +40,7 @@ pub(super) struct GivenStart {
 
 /// An incomplete write at the end of a disk. Its checksum does not match its data.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct TornWrite {
+pub(crate) struct TornWrite {
     /// The checksum that the write contains.
     stated: u64,
     /// The checksum of the data that reached the disk.
@@ -56,6 +56,7 @@ impl TornWrite {
 
 /// One write to disk. A crash never separates its parts, except that only the first of several entries may arrive.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Write {
     /// Term and vote. If they were separate writes, a crash in between could allow a second vote in the term.
     TermAndVote {

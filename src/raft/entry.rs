@@ -24,6 +24,7 @@ pub struct Entry {
 
 /// What an entry contains.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Content {
     /// A command for the state machine.
     Command {
@@ -49,23 +50,22 @@ impl Content {
     }
 }
 
-#[doc(hidden)]
 impl Entry {
     /// The size of [`Members`] in a message: four sets of nodes.
     pub(super) const MEMBERS_BYTES: u64 = 16;
 
     /// An entry with a command.
-    pub fn command(term: Term, request: Arc<Request>, session: Option<Span>, time: Span) -> Self {
+    pub(crate) fn command(term: Term, request: Arc<Request>, session: Option<Span>, time: Span) -> Self {
         Entry { term, time, content: Content::Command { request, session } }
     }
 
     /// An entry with a command, without a session and at time zero.
-    pub fn plain(term: Term, request: Arc<Request>) -> Self {
+    pub(crate) fn plain(term: Term, request: Arc<Request>) -> Self {
         Entry::command(term, request, None, Span::ZERO)
     }
 
     /// The client's request, unless this is a membership change.
-    pub fn request(&self) -> Option<&Arc<Request>> {
+    pub(crate) fn request(&self) -> Option<&Arc<Request>> {
         match &self.content {
             Content::Command { request, .. } => Some(request),
             Content::Members(_) => None,
@@ -73,7 +73,7 @@ impl Entry {
     }
 
     /// The new members, if this is a membership change.
-    pub fn members(&self) -> Option<&Members> {
+    pub(crate) fn members(&self) -> Option<&Members> {
         match &self.content {
             Content::Members(members) => Some(members),
             Content::Command { .. } => None,
@@ -81,7 +81,7 @@ impl Entry {
     }
 
     /// The content in a few words: `put a val_7`, `members n1 n2 n3`.
-    pub fn text(&self) -> String {
+    pub(crate) fn text(&self) -> String {
         match &self.content {
             Content::Command { request, .. } => request.command.to_string(),
             Content::Members(members) => format!("members {members}"),
@@ -89,12 +89,12 @@ impl Entry {
     }
 
     /// The size of the entry in a message, in bytes.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         self.content.bytes()
     }
 
     /// A hash of the whole entry.
-    pub fn digest(&self) -> u64 {
+    pub(crate) fn digest(&self) -> u64 {
         let mut hasher = StableHasher::default();
         self.fold_into(&mut hasher);
         hasher.finish()

@@ -40,25 +40,24 @@ pub struct Log {
     digests: PersistentVec<u64>,
 }
 
-#[doc(hidden)]
 impl Log {
     /// The last compacted entry. The log has all entries after it.
-    pub fn base(&self) -> Base {
+    pub(crate) fn base(&self) -> Base {
         self.base
     }
 
     /// The index of the last entry, even if it is compacted; zero if there never was one.
-    pub fn last_index(&self) -> LogIndex {
+    pub(crate) fn last_index(&self) -> LogIndex {
         LogIndex(self.base.index.0 + self.entries.len() as u64)
     }
 
     /// The term of the last entry; zero if there never was one.
-    pub fn last_term(&self) -> Term {
+    pub(crate) fn last_term(&self) -> Term {
         self.entries.last().map_or(self.base.term, |entry| entry.term)
     }
 
     /// The time of the last entry; zero if there never was one.
-    pub fn last_time(&self) -> Span {
+    pub(crate) fn last_time(&self) -> Span {
         self.entries.last().map_or(self.base.time, |entry| entry.time)
     }
 
@@ -70,32 +69,32 @@ impl Log {
     }
 
     /// The entry at `index`, unless it is compacted or past the end.
-    pub fn get(&self, index: LogIndex) -> Option<&Entry> {
+    pub(crate) fn get(&self, index: LogIndex) -> Option<&Entry> {
         self.entries.get(self.position(index)?)
     }
 
     /// The term at `index`. Also known for the last compacted entry. Index zero, before the first entry, has term zero,
     /// so all logs match there.
-    pub fn term_at(&self, index: LogIndex) -> Option<Term> {
+    pub(crate) fn term_at(&self, index: LogIndex) -> Option<Term> {
         if index == self.base.index { Some(self.base.term) } else { self.get(index).map(|entry| entry.term) }
     }
 
     /// The digest of all entries up to `index`. Two logs are equal up to an index exactly if their digests there are
     /// equal.
     #[inline]
-    pub fn digest_at(&self, index: LogIndex) -> Option<u64> {
+    pub(crate) fn digest_at(&self, index: LogIndex) -> Option<u64> {
         if index == self.base.index { Some(self.base.digest) } else { self.digests.get(self.position(index)?).copied() }
     }
 
     /// The digest of all entries.
     #[inline]
-    pub fn last_digest(&self) -> u64 {
+    pub(crate) fn last_digest(&self) -> u64 {
         self.digests.last().copied().unwrap_or(self.base.digest)
     }
 
     /// The last entry up to `index` with a term of at most `term`. Used to skip conflicting entries term by term
     /// (§5.3). Returns the base if all later entries have higher terms.
-    pub fn find_conflict_by_term(&self, index: LogIndex, term: Term) -> LogIndex {
+    pub(crate) fn find_conflict_by_term(&self, index: LogIndex, term: Term) -> LogIndex {
         // Terms never decrease, so a binary search works.
         let count = self.entries.partition_point(|entry| entry.term <= term) as u64;
         LogIndex(self.base.index.0 + count).min(index)
@@ -103,14 +102,14 @@ impl Log {
 
     /// Whether a voter with this log may vote for a candidate whose last entry has this term and index: the candidate's
     /// log must be at least as up to date (§5.4.1).
-    pub fn allows_vote_for(&self, last_term: Term, last_index: LogIndex) -> bool {
+    pub(crate) fn allows_vote_for(&self, last_term: Term, last_index: LogIndex) -> bool {
         // The later last term wins. Only if those are equal does the longer log win.
         (last_term, last_index) >= (self.last_term(), self.last_index())
     }
 
     /// Up to `count` entries from `from` on, with at most `bytes` bytes in total, but always at least one entry. Empty
     /// if the log has no entry at `from`.
-    pub fn slice(&self, from: LogIndex, count: u64, bytes: u64) -> Arc<[Entry]> {
+    pub(crate) fn slice(&self, from: LogIndex, count: u64, bytes: u64) -> Arc<[Entry]> {
         let count = usize::try_from(count).unwrap_or(usize::MAX);
         let Some(position) = self.position(from) else { return Arc::new([]) };
         let mut taken = 0;
@@ -127,7 +126,7 @@ impl Log {
     }
 
     /// Appends an entry.
-    pub fn append(&mut self, entry: Entry) {
+    pub(crate) fn append(&mut self, entry: Entry) {
         self.digests.push(entry.digest_after(self.last_digest()));
         self.entries.push(entry);
     }
@@ -137,7 +136,7 @@ impl Log {
     /// # Panics
     ///
     /// If `after` is past the end, or compacted: compacted entries are committed and never change.
-    pub fn replace_after(&mut self, after: LogIndex, entries: &[Entry]) {
+    pub(crate) fn replace_after(&mut self, after: LogIndex, entries: &[Entry]) {
         assert!(after <= self.last_index(), "a log has no gaps");
         assert!(after >= self.base.index, "compacted entries never change");
         let keep = usize::try_from(after.0 - self.base.index.0).unwrap_or(usize::MAX);
@@ -149,7 +148,7 @@ impl Log {
     }
 
     /// The base that this log has after [`Log::compact`] up to `index`. None if there is no entry.
-    pub fn base_at(&self, index: LogIndex) -> Option<Base> {
+    pub(crate) fn base_at(&self, index: LogIndex) -> Option<Base> {
         if index == self.base.index {
             return Some(self.base);
         }
@@ -159,7 +158,7 @@ impl Log {
     }
 
     /// Removes the entries up to `to`, which are in a snapshot.
-    pub fn compact(&mut self, to: LogIndex) {
+    pub(crate) fn compact(&mut self, to: LogIndex) {
         let Some(base) = self.base_at(to) else { return };
         let first_kept = self.position(to.next()).unwrap_or(0);
         self.entries.remove_first(first_kept);
@@ -169,7 +168,7 @@ impl Log {
 
     /// Starts after a leader's snapshot that ends at `base`. Later entries stay if the log matches the snapshot, else
     /// the log becomes empty (§7).
-    pub fn install(&mut self, base: Base) {
+    pub(crate) fn install(&mut self, base: Base) {
         if self.digest_at(base.index) == Some(base.digest) {
             self.compact(base.index);
         } else {
@@ -178,7 +177,7 @@ impl Log {
     }
 
     /// Saves memory by sharing equal entries with another log. The content does not change.
-    pub fn share(&mut self, other: &Log) {
+    pub(crate) fn share(&mut self, other: &Log) {
         if self.base == other.base {
             self.entries.share(&other.entries);
             self.digests.share(&other.digests);

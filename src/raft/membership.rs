@@ -31,35 +31,34 @@ pub struct Members {
     pub stays: bool,
 }
 
-#[doc(hidden)]
 impl Members {
     /// The first `count` nodes as voters, the members of a new cluster.
-    pub fn first(count: u8) -> Self {
+    pub(crate) fn first(count: u8) -> Self {
         Members { voters: NodeSet::first(count), ..Members::default() }
     }
 
     /// Whether this is a joint configuration.
-    pub fn is_joint(&self) -> bool {
+    pub(crate) fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
     }
 
     /// All nodes that currently vote: in a joint configuration, the old and the new voters.
-    pub fn electorate(&self) -> NodeSet {
+    pub(crate) fn electorate(&self) -> NodeSet {
         self.voters.or(self.outgoing)
     }
 
     /// All members, with and without a vote.
-    pub fn all(&self) -> NodeSet {
+    pub(crate) fn all(&self) -> NodeSet {
         self.electorate().or(self.learners)
     }
 
     /// The sets of voters that each need a majority: one, or two in a joint configuration.
-    pub fn quorums(&self) -> impl Iterator<Item = NodeSet> + use<> {
+    pub(crate) fn quorums(&self) -> impl Iterator<Item = NodeSet> + use<> {
         std::iter::once(self.voters).chain(self.is_joint().then_some(self.outgoing))
     }
 
     /// The result of an election.
-    pub fn vote_result(&self, granted: NodeSet, refused: NodeSet) -> VoteResult {
+    pub(crate) fn vote_result(&self, granted: NodeSet, refused: NodeSet) -> VoteResult {
         let result_of = |voters| vote_result(voters, granted, refused);
         self.quorums().map(result_of).reduce(joint_result).unwrap_or(VoteResult::Pending)
     }
@@ -71,7 +70,7 @@ impl Members {
 
     /// The highest value that a majority has reached, such as a `matchIndex`. In a joint configuration, both
     /// majorities.
-    pub fn reached_by_majority<T: Ord + Copy + Default>(&self, value_of: impl Fn(NodeId) -> T) -> T {
+    pub(crate) fn reached_by_majority<T: Ord + Copy + Default>(&self, value_of: impl Fn(NodeId) -> T) -> T {
         // An array, because this runs for every acknowledgement and should not allocate.
         let mut values = [T::default(); MAX_NODES as usize];
         let mut reached_among = |voters: NodeSet| {
@@ -87,7 +86,7 @@ impl Members {
 
     /// The joint configuration between these members and new ones.
     #[must_use]
-    pub fn joint_with(&self, voters: NodeSet, learners: NodeSet, stays: bool) -> Self {
+    pub(crate) fn joint_with(&self, voters: NodeSet, learners: NodeSet, stays: bool) -> Self {
         // A voter that becomes a learner still votes among the old voters, so it cannot be a learner yet.
         let demoted = learners.and(self.voters);
         Members { voters, outgoing: self.voters, learners: learners.minus(demoted), demoted, stays }
@@ -95,20 +94,20 @@ impl Members {
 
     /// The members after a joint configuration has ended.
     #[must_use]
-    pub fn after_joint(&self) -> Self {
+    pub(crate) fn after_joint(&self) -> Self {
         Members { voters: self.voters, learners: self.learners.or(self.demoted), ..Members::default() }
     }
 
     /// Whether a change to these voters needs a joint configuration: more than one voter changes, so a majority of the
     /// old voters need not overlap with one of the new voters.
-    pub fn needs_joint(&self, voters: NodeSet) -> bool {
+    pub(crate) fn needs_joint(&self, voters: NodeSet) -> bool {
         let removed = self.voters.minus(voters);
         let added = voters.minus(self.voters);
         removed.len() + added.len() > 1
     }
 
     /// Whether a cluster can have these members. Checked when they arrive in a message.
-    pub fn is_valid(&self) -> bool {
+    pub(crate) fn is_valid(&self) -> bool {
         let possible = (1..=MAX_NODES).map(NodeId).collect::<NodeSet>();
         let all_can_exist = self.all().minus(possible).is_empty();
         let no_learner_votes = self.learners.and(self.electorate()).is_empty();

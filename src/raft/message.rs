@@ -12,6 +12,7 @@ use crate::types::{ClientId, LogIndex, Term};
 
 /// A message between two nodes. Each one contains a term, see [`Message::term`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Message {
     /// A candidate asks for a vote (§5.2), or for a pre-vote (dissertation, §9.6).
     RequestVote(RequestVote),
@@ -129,6 +130,7 @@ impl AppendEntries {
 
 /// The result of an AppendEntries.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum AppendResult {
     /// The follower's log matches the leader's up to this entry, and is on disk.
     Matched(LogIndex),

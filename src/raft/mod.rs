@@ -91,7 +91,7 @@ mod catch_up;
 mod commit;
 mod compaction;
 mod config;
-mod disk;
+pub(crate) mod disk;
 mod election;
 mod entry;
 mod fired;
@@ -111,7 +111,7 @@ mod recovery;
 mod removal;
 mod replication;
 mod requests;
-mod show;
+pub(crate) mod show;
 mod snapshot;
 mod state;
 mod state_machine;
@@ -122,30 +122,29 @@ mod verify;
 mod votes;
 
 pub use config::Config;
+pub(crate) use disk::Receipt;
 pub use disk::{Disk, Write};
 pub use entry::{Content, Entry};
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) use fired::Rule;
 #[cfg(all(feature = "cluster", not(target_arch = "wasm32")))]
 pub(crate) use hosted::Hosted;
+pub use log::Base;
 pub use log::Log;
 pub use membership::Members;
 pub use message::{AppendEntries, AppendResult, InstallSnapshot, Message, RequestVote};
 pub use note::Note;
+pub use note::{CampaignReason, VoteRefusal};
+pub(crate) use show::options::OPTIONS;
 pub use snapshot::Snapshot;
 pub use state::Raft;
+pub use state_machine::Applied;
+pub(crate) use state_machine::Session;
 pub use state_machine::StateMachine;
 pub use timer::Timer;
-#[doc(hidden)]
-pub use {
-    disk::{Receipt, TornWrite},
-    log::Base,
-    note::{CampaignReason, VoteRefusal},
-    show::options::OPTIONS,
-    state_machine::{Applied, Session},
-    verify::invariants::InvariantState,
-    verify::variables::TlaVariables,
-};
+pub(crate) use verify::invariants::InvariantState;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use verify::variables::TlaVariables;
 
 use bugs::RaftBug;
 use fired::fired;

@@ -8,6 +8,7 @@ use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
 /// An event in a node. The node that reports it is the subject: "it".
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Note {
     /// It starts an election in a new term.
     ElectionStarted {
@@ -336,6 +337,7 @@ pub enum Note {
 
 /// Why a node starts an election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum CampaignReason {
     /// It has not heard from a leader for an election timeout.
     Timeout,
@@ -351,6 +353,7 @@ pub enum CampaignReason {
 
 /// Why a node refuses its vote.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum VoteRefusal {
     /// The candidate is in this earlier term.
     OldTerm(Term),

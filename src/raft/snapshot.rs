@@ -34,22 +34,21 @@ pub struct Snapshot {
     checksum: u64,
 }
 
-#[doc(hidden)]
 impl Snapshot {
     /// A snapshot of the entries up to `base`.
-    pub fn new(base: Base, members: Members, data: Arc<[u8]>) -> Self {
+    pub(crate) fn new(base: Base, members: Members, data: Arc<[u8]>) -> Self {
         let Base { index, term, time, digest } = base;
         let checksum = StableHasher::of(&data);
         Snapshot { index, term, time, digest, members, data, checksum }
     }
 
     /// The base of a log that continues after this snapshot.
-    pub fn base(&self) -> Base {
+    pub(crate) fn base(&self) -> Base {
         Base { index: self.index, term: self.term, time: self.time, digest: self.digest }
     }
 
     /// A hash of the data.
-    pub fn checksum(&self) -> u64 {
+    pub(crate) fn checksum(&self) -> u64 {
         self.checksum
     }
 }
@@ -81,10 +80,9 @@ impl Hash for Snapshot {
     }
 }
 
-#[doc(hidden)]
 impl StateMachine {
     /// Encodes the state machine. Numbers are little-endian; texts and lists begin with their length.
-    pub fn encode(&self) -> Arc<[u8]> {
+    pub(crate) fn encode(&self) -> Arc<[u8]> {
         let mut bytes = Writer(Vec::with_capacity(256));
         bytes.count(self.store.iter().len());
         for (key, value) in self.store.iter() {
@@ -102,7 +100,7 @@ impl StateMachine {
     }
 
     /// Decodes a state machine. None if the bytes are incomplete or invalid.
-    pub fn decode(bytes: &[u8]) -> Option<StateMachine> {
+    pub(crate) fn decode(bytes: &[u8]) -> Option<StateMachine> {
         let mut bytes = Reader(bytes);
         let mut machine = StateMachine::default();
         for _ in 0..bytes.count()? {

@@ -31,6 +31,7 @@ pub struct Session {
 
 /// What the state machine did with a command.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Applied {
     /// Executed it, with this result.
     Executed(Outcome),
@@ -53,16 +54,15 @@ impl Applied {
     }
 }
 
-#[doc(hidden)]
 impl StateMachine {
     /// Executes a command without a session. A duplicate is executed again.
-    pub fn apply(&mut self, request: &Request) -> Applied {
+    pub(crate) fn apply(&mut self, request: &Request) -> Applied {
         Applied::Executed(self.store.execute(request))
     }
 
     /// Executes a command unless it is a duplicate. `time` is the time of its entry. Sessions expire after `timeout`
     /// without a request.
-    pub fn apply_once(&mut self, request: &Request, time: Span, timeout: Span) -> Applied {
+    pub(crate) fn apply_once(&mut self, request: &Request, time: Span, timeout: Span) -> Applied {
         self.expire_sessions(time, timeout);
         match self.recognize_retry(request) {
             Some(skipped) => skipped,
@@ -114,12 +114,12 @@ impl StateMachine {
     }
 
     /// The session of a client, expired or not.
-    pub fn session(&self, client: ClientId) -> Option<&Session> {
+    pub(crate) fn session(&self, client: ClientId) -> Option<&Session> {
         self.sessions.get(&client)
     }
 
     /// How many sessions have not expired.
-    pub fn open_sessions(&self) -> usize {
+    pub(crate) fn open_sessions(&self) -> usize {
         self.sessions.iter().filter(|(_, session)| session.reply.is_some()).count()
     }
 }

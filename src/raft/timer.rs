@@ -4,6 +4,7 @@ use crate::protocol::TimerName;
 
 /// The timers of a node.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[non_exhaustive]
 pub enum Timer {
     /// Start an election (§5.2).
     Election,

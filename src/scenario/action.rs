@@ -15,8 +15,8 @@ use crate::scenario::{Ask, Condition, GoalLine};
 use crate::sim::{Links, MessageOp, Roles, Step};
 use crate::types::{Process, did_you_mean, unknown_name};
 
-/// [`ScriptAction`] is public and cannot get a variant, so a `point` line is kept as a note, which programs know to
-/// change nothing. This prefix tells it from a real note, whose text is always one line.
+/// A `point` line is kept as a note, since neither changes the run. This prefix tells it from a real note, whose text
+/// is always one line.
 const POINT_PREFIX: &str = "\npoint ";
 
 /// What a line of a script does.
@@ -101,7 +101,7 @@ impl ScriptAction {
                 PointLine::parse(rest).map(|line| ScriptAction::Note(format!("{POINT_PREFIX}{line}")))
             }
             ["ask", rest @ ..] => Ask::parse(rest).map(ScriptAction::Ask),
-            ["goal" | "limit" | "hint" | "solution", ..] => GoalLine::parse(words).map(|line| ScriptAction::Goal(line)),
+            ["goal" | "limit" | "hint" | "solution", ..] => GoalLine::parse(words).map(ScriptAction::Goal),
             [verb, ..] if !Step::is_first_word(verb) && *verb != "settle" => {
                 // The error for an unknown step already suggests a similar step, if there is one.
                 let why = Step::read(verb, &card.timers, Roles::default()).err().unwrap_or_default();
@@ -193,7 +193,7 @@ impl ScriptAction {
     }
 
     /// Whether the action only checks something, and changes nothing.
-    pub fn is_check(&self) -> bool {
+    pub(crate) fn is_check(&self) -> bool {
         matches!(self, ScriptAction::Expect(_) | ScriptAction::ExpectRefused { .. })
     }
 }

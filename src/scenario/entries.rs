@@ -36,22 +36,7 @@ struct Reader<'a> {
     traffic: Option<bool>,
 }
 
-#[doc(hidden)]
 impl Scenario {
-    /// Makes a scenario from the entries of a file.
-    ///
-    /// If the file is a stored run that names no `format`, this plays it to find the rules under which it was stored.
-    /// Rules that came later are then off in the settings.
-    ///
-    /// # Errors
-    ///
-    /// The first error in the order of the entries, or else a contradiction between entries. Without an error,
-    /// [`Run::new`](crate::scenario::Run::new) accepts the scenario.
-    pub fn from_entries(entries: &[Entry]) -> Result<Scenario, EntryError> {
-        let chosen = Scenario::choose(Scenario::candidates(entries, format::FORMAT)?);
-        chosen.map_err(|why| EntryError { entry: None, location: ErrorLocation::Value, why: why.0 })
-    }
-
     /// The scenario in each format that the entries can have, the most likely first. There is at least one.
     pub(crate) fn candidates(entries: &[Entry], default_format: u64) -> Result<Vec<Scenario>, EntryError> {
         let entries = &*respell_entries(entries)?;

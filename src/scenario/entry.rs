@@ -4,7 +4,7 @@ use std::ops::Range;
 
 /// A name with its value.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Entry {
+pub(crate) struct Entry {
     /// The name. In a table it starts with the name of the table: `network.loss`.
     pub name: String,
     /// The value as a text.
@@ -15,7 +15,7 @@ pub struct Entry {
 
 /// An error in the entries of a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct EntryError {
+pub(crate) struct EntryError {
     /// The index of the entry. `None` if the error is not in a single entry.
     pub entry: Option<usize>,
     /// The part of the entry that is wrong.
@@ -26,7 +26,7 @@ pub struct EntryError {
 
 /// A part of an entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ErrorLocation {
+pub(crate) enum ErrorLocation {
     /// The name.
     Name,
     /// The value.

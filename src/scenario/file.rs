@@ -18,6 +18,7 @@ const SHOWN_WIDTH: usize = 200;
 
 /// An error in a scenario file.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct ScenarioError {
     /// The line, from 1.
     pub line: usize,
@@ -127,8 +128,8 @@ impl Scenario {
     #[cfg(any(target_arch = "wasm32", feature = "cli"))]
     pub(crate) const MAX_MEGABYTES: u32 = 10;
 
-    /// Parses a scenario file. A stored run that names no `format` is played once or twice, see
-    /// `Scenario::from_entries`.
+    /// Parses a scenario file. A stored run that names no `format` is played once or twice, to find the rules under
+    /// which it was stored. Rules that came later are then off in the settings.
     ///
     /// # Errors
     ///

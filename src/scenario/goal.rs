@@ -50,10 +50,9 @@ pub struct LimitCard {
     pub used: u64,
 }
 
-#[doc(hidden)]
 impl Run {
     /// The task of the scenario, if the run has come to it.
-    pub fn goal(&self) -> Option<GoalCard> {
+    pub(crate) fn goal(&self) -> Option<GoalCard> {
         let start = self.goal_start()?;
         let solution = self.solution_index();
         let is_by_learner = |recorded: &&RecordedStep| recorded.before >= start.to;
@@ -108,7 +107,7 @@ impl Run {
     /// # Errors
     ///
     /// If the run has not come to a task.
-    pub fn restart_goal(&mut self) -> Result<(), Refused> {
+    pub(crate) fn restart_goal(&mut self) -> Result<(), Refused> {
         let start = self.goal_start().ok_or_else(|| Refused("this run has no task yet".to_string()))?;
         let solution = self.solution_index();
         self.cluster.rewind_to(Moment { at: start.at, steps: Some(start.to) })?;
@@ -121,7 +120,7 @@ impl Run {
     /// # Errors
     ///
     /// If the run has not come to a task, or the scenario has no solution.
-    pub fn show_solution(&mut self) -> Result<(), Refused> {
+    pub(crate) fn show_solution(&mut self) -> Result<(), Refused> {
         self.restart_goal()?;
         if self.begin_solution() { Ok(()) } else { Err(Refused("this task has no solution".to_string())) }
     }

@@ -40,8 +40,7 @@ pub struct Story {
 
 impl Run {
     /// The texts of the scenario.
-    #[doc(hidden)]
-    pub fn story(&self) -> Story {
+    pub(crate) fn story(&self) -> Story {
         let Scenario { title, story, script, .. } = &**self.scenario();
         let lines = script[..self.shown_lines()].iter().map(ToString::to_string).collect();
         Story { title: title.clone(), story: story.clone(), lines }
@@ -55,8 +54,7 @@ impl Run {
     }
 
     /// How far the script has been played at the current moment.
-    #[doc(hidden)]
-    pub fn script_position(&self) -> ScriptPosition {
+    pub(crate) fn script_position(&self) -> ScriptPosition {
         let failed = self.failure().map(ToString::to_string);
         let by_hand = self.waits_for_user();
         let plays_by_itself = failed.is_none() && self.cluster.is_live() && !by_hand;
@@ -75,8 +73,7 @@ impl Run {
     }
 
     /// Why the script has failed at or before the current moment.
-    #[doc(hidden)]
-    pub fn failure(&self) -> Option<&Failure> {
+    pub(crate) fn failure(&self) -> Option<&Failure> {
         let is_here = |stopped: &&Stopped| {
             stopped.steps <= self.cluster.steps() && stopped.branch == self.cluster.current_branch()
         };
@@ -85,8 +82,7 @@ impl Run {
 
     /// Leaves out the rest of the script from this moment on, on this branch: the schedule alone goes on. Does nothing
     /// in the past of a branch.
-    #[doc(hidden)]
-    pub fn end_script(&mut self) {
+    pub(crate) fn end_script(&mut self) {
         if self.cluster.is_live() && self.next_line().is_some() {
             let line = self.scenario().script.len();
             let steps = self.cluster.steps();
@@ -124,49 +120,15 @@ impl Run {
     /// # Errors
     ///
     /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    #[doc(hidden)]
-    pub fn advance(&mut self, span: Span) -> Result<u64, Refused> {
+    pub(crate) fn advance(&mut self, span: Span) -> Result<u64, Refused> {
         self.seek_to(SeekTarget::Until(self.cluster.moment().at + span))?;
         Ok(self.seek_count())
     }
 
     /// Lets the next event happen, or plays the next line if it waits for the user. Returns false if nothing will ever
     /// happen.
-    #[doc(hidden)]
-    pub fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         self.seek_to(SeekTarget::Event) == Ok(true)
-    }
-
-    /// Goes to the previous key event, or to the start. Returns false at the start.
-    ///
-    /// # Errors
-    ///
-    /// None: the run has been at that moment, and a replay repeats steps that succeeded.
-    #[doc(hidden)]
-    pub fn seek_previous_key_event(&mut self) -> Result<bool, Refused> {
-        let has_moved = self.cluster.steps() > 0;
-        self.seek_to(SeekTarget::PreviousKeyEvent)?;
-        Ok(has_moved)
-    }
-
-    /// Goes to the next key event. Returns false, and stays, if there is none within 20,000 events.
-    ///
-    /// # Errors
-    ///
-    /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    #[doc(hidden)]
-    pub fn seek_next_key_event(&mut self) -> Result<bool, Refused> {
-        self.seek_to(SeekTarget::NextKeyEvent)
-    }
-
-    /// Goes to a time. After the known future, the run continues until a line waits for the user.
-    ///
-    /// # Errors
-    ///
-    /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    #[doc(hidden)]
-    pub fn seek_time(&mut self, at: Time) -> Result<(), Refused> {
-        self.seek_to(SeekTarget::Time(at)).map(drop)
     }
 
     /// Plays the scenario up to the moment at which it opens.
@@ -174,8 +136,7 @@ impl Run {
     /// # Errors
     ///
     /// If the run never reaches this moment.
-    #[doc(hidden)]
-    pub fn open(&mut self) -> Result<(), Refused> {
+    pub(crate) fn open(&mut self) -> Result<(), Refused> {
         self.seek_to(SeekTarget::Opening)?;
         self.missed.take().map_or(Ok(()), Err)
     }
@@ -193,8 +154,7 @@ impl Run {
 
     /// Every branch as a scenario, with its name. The current branch opens at the current moment, the others at their
     /// ends.
-    #[doc(hidden)]
-    pub fn saved_branches(&self) -> Vec<(String, Scenario)> {
+    pub(crate) fn saved_branches(&self) -> Vec<(String, Scenario)> {
         let mut saved = Vec::new();
         for card in self.cluster.branches() {
             let Ok(branch) = self.cluster.branch_script(card.id) else { continue };
@@ -253,8 +213,7 @@ impl Run {
     /// # Errors
     ///
     /// If the scenario starts differently, or never reaches its moment. Nothing changes then.
-    #[doc(hidden)]
-    pub fn import_branch(&mut self, scenario: &Scenario, name: &str) -> Result<(), Refused> {
+    pub(crate) fn import_branch(&mut self, scenario: &Scenario, name: &str) -> Result<(), Refused> {
         // Stored branches may not tell their rules, but they have those of the run that they were stored with.
         let mut with_rules = scenario.clone();
         copy_rules(&mut with_rules.settings, self.cluster.settings());
@@ -272,8 +231,7 @@ impl Run {
     /// # Errors
     ///
     /// If the other run starts differently. Nothing changes then.
-    #[doc(hidden)]
-    pub fn import_run(&mut self, other: Run, name: &str) -> Result<(), Refused> {
+    pub(crate) fn import_run(&mut self, other: Run, name: &str) -> Result<(), Refused> {
         let mut settings = other.cluster.settings().clone();
         copy_rules(&mut settings, self.cluster.settings());
         let is_stored = other.scenario().opens_at.is_some_and(|end| end.at == other.cluster.moment().at);

@@ -40,24 +40,24 @@
 //! moment. It names its format, which decides under which rules it replays (`format.rs`), and a file that names none is
 //! tried against its hash (`trial.rs`).
 
-mod action;
-mod ask;
+pub(crate) mod action;
+pub(crate) mod ask;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod awaited;
 mod backslashes;
-mod builtin;
-mod condition;
+pub(crate) mod builtin;
+pub(crate) mod condition;
 mod entries;
 mod entry;
 mod file;
 mod format;
 mod former_committed;
 mod former_texts;
-mod goal;
+pub(crate) mod goal;
 mod goal_line;
-mod interactive;
+pub(crate) mod interactive;
 mod keywords;
-mod line;
+pub(crate) mod line;
 #[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub(crate) mod log_history;
 mod parts;
@@ -66,8 +66,8 @@ mod point_line;
 #[cfg(any(feature = "cli", target_arch = "wasm32"))]
 mod pointers;
 mod roles;
-mod run;
-mod run_state;
+pub(crate) mod run;
+pub(crate) mod run_state;
 mod seek;
 mod tidy;
 mod trial;
@@ -77,39 +77,37 @@ mod typed_logs;
 mod undo;
 #[cfg(target_arch = "wasm32")]
 mod undo_groups;
-mod validate;
+pub(crate) mod validate;
 mod warnings;
 
+pub(crate) use action::ScriptAction;
 #[cfg(test)]
 pub(crate) use ask::ExplainedQuestion;
+pub(crate) use ask::{Ask, Choice};
 pub(crate) use backslashes::{backslash_warnings, unknown_escape};
 pub use builtin::shipped;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use builtin::themes;
+pub(crate) use condition::{Condition, NodeField};
+pub(crate) use entry::{Entry, EntryError, ErrorLocation};
 pub use file::ScenarioError;
 #[cfg(any(feature = "cli", target_arch = "wasm32"))]
 pub(crate) use format::FORMAT;
+pub(crate) use goal::GoalCard;
+pub(crate) use goal_line::GoalLine;
+pub(crate) use interactive::{ScriptPosition, Story};
+pub(crate) use line::{Line, Wait};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use parts::find_parts;
+pub(crate) use run::StepOutcome;
 pub use run::{Observer, Run};
 pub use run_state::Failure;
+pub(crate) use run_state::{ReplayCheck, SeekTarget};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use typed_logs::TypedLogs;
+pub(crate) use validate::Validator;
 #[cfg(any(target_arch = "wasm32", feature = "cli"))]
 pub(crate) use warnings::input_warnings;
-#[doc(hidden)]
-pub use {
-    action::ScriptAction,
-    ask::{Ask, Choice, Choices, GradedQuestion},
-    builtin::themes,
-    condition::{Condition, NodeField},
-    entry::{Entry, EntryError, ErrorLocation},
-    goal::{GoalCard, LimitCard},
-    goal_line::GoalLine,
-    interactive::{ScriptPosition, Story},
-    line::{Line, Wait},
-    run::{StepOutcome, advance_to},
-    run_state::{ReplayCheck, SeekTarget},
-    validate::Validator,
-};
 #[cfg(any(target_arch = "wasm32", feature = "room"))]
 pub(crate) use {parts::misspelt_header, tidy::tidy_toml};
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
@@ -147,8 +145,7 @@ pub struct Scenario {
 }
 
 /// How many requests each client sends if the file has no script, no `traffic` and no `requests_per_client`.
-#[doc(hidden)]
-pub const DEFAULT_REQUESTS: u64 = 10;
+pub(crate) const DEFAULT_REQUESTS: u64 = 10;
 
 impl Scenario {
     /// A scenario that repeats what has happened to a cluster so far.

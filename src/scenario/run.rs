@@ -43,7 +43,7 @@ pub struct Run {
     pub(crate) is_cancelled: Rc<Cell<bool>>,
 }
 
-/// What happened during [`Run::step_until`].
+/// What happened during `Run::step_until`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StepOutcome {
     /// An event that was due.
@@ -94,8 +94,7 @@ impl Run {
     }
 
     /// The scenario of the current branch, as it was written.
-    #[doc(hidden)]
-    pub fn scenario(&self) -> &Rc<Scenario> {
+    pub(crate) fn scenario(&self) -> &Rc<Scenario> {
         let index = self.cluster.branch_script(self.cluster.current_branch()).map_or(0, |branch| branch.scenario);
         &self.scenarios[index]
     }
@@ -111,14 +110,12 @@ impl Run {
     }
 
     /// Starts to keep what a client history and a trace need; see [`Playground::record`].
-    #[doc(hidden)]
-    pub fn record(&mut self) {
+    pub(crate) fn record(&mut self) {
         self.cluster.record();
     }
 
     /// Ends the run, and keeps the cluster.
-    #[doc(hidden)]
-    pub fn into_cluster(self) -> Playground {
+    pub(crate) fn into_cluster(self) -> Playground {
         self.cluster
     }
 
@@ -200,8 +197,7 @@ impl Run {
     /// # Errors
     ///
     /// If the line fails.
-    #[doc(hidden)]
-    pub fn step_until(&mut self, until: Time, observer: Observer<'_>) -> Result<StepOutcome, Failure> {
+    pub(crate) fn step_until(&mut self, until: Time, observer: Observer<'_>) -> Result<StepOutcome, Failure> {
         let (_, end) = self.cluster.end();
         if !self.cluster.is_live() {
             // Replays the known future. The script continues where that ends.
@@ -313,7 +309,7 @@ impl Run {
 /// # Errors
 ///
 /// As [`Playground::advance_to`].
-pub fn advance_to(cluster: &mut Playground, when: Moment, observer: Observer<'_>) -> Result<(), Refused> {
+pub(crate) fn advance_to(cluster: &mut Playground, when: Moment, observer: Observer<'_>) -> Result<(), Refused> {
     while when.steps != Some(cluster.steps()) && cluster.step_until(when.at)? {
         observer(cluster);
     }

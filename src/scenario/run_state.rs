@@ -95,6 +95,7 @@ pub(super) struct Stopped {
 
 /// Why a run did not go as its scenario expects.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Failure {
     /// The cluster refused the step of a line.
     Refused {

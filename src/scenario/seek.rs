@@ -18,10 +18,9 @@ const MAX_EVENTS_TO_KEY_EVENT: u64 = 20_000;
 /// How many events [`SeekTarget::Story`] simulates at most: a second of an idle cluster.
 const MAX_EVENTS_TO_STORY: u64 = 200;
 
-#[doc(hidden)]
 impl Run {
     /// Starts to seek. [`Run::continue_seek`] does the work.
-    pub fn start_seek(&mut self, target: SeekTarget) {
+    pub(crate) fn start_seek(&mut self, target: SeekTarget) {
         let cluster = self.cluster();
         let known_steps = match target {
             SeekTarget::PreviousKeyEvent => Some(cluster.previous_key_event().unwrap_or(0)),
@@ -51,7 +50,7 @@ impl Run {
     /// # Errors
     ///
     /// If the run never reaches the moment.
-    pub fn continue_seek(&mut self, max_events: u64) -> Result<Option<bool>, Refused> {
+    pub(crate) fn continue_seek(&mut self, max_events: u64) -> Result<Option<bool>, Refused> {
         let Some(mut seek) = self.seek.take() else { return Ok(Some(false)) };
         let result = self.seek_slice(&mut seek, max_events);
         self.seek = Some(seek);
@@ -59,7 +58,7 @@ impl Run {
     }
 
     /// Seeks without a pause.
-    pub(super) fn seek_to(&mut self, target: SeekTarget) -> Result<bool, Refused> {
+    pub(crate) fn seek_to(&mut self, target: SeekTarget) -> Result<bool, Refused> {
         self.start_seek(target);
         loop {
             if let Some(has_arrived) = self.continue_seek(u64::MAX)? {
@@ -78,7 +77,7 @@ impl Run {
     /// # Errors
     ///
     /// None: the run has been at that moment, and a replay repeats steps that succeeded.
-    pub fn cancel_seek(&mut self) -> Result<(), Refused> {
+    pub(crate) fn cancel_seek(&mut self) -> Result<(), Refused> {
         let Some(seek) = self.seek.take() else { return Ok(()) };
         self.settling = None;
         self.cluster.seek_moment(seek.start)?;
@@ -89,7 +88,8 @@ impl Run {
     }
 
     /// The progress of the current seek, in thousandths. `None` if it is unknown.
-    pub fn seek_progress(&self) -> Option<u64> {
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn seek_progress(&self) -> Option<u64> {
         let seek = self.seek.as_ref()?;
         let target = match seek.target {
             SeekTarget::Opening => self.scenario().opens_at.or(self.scenario().length)?.at,
@@ -102,7 +102,7 @@ impl Run {
     }
 
     /// Whether the scenario has replayed as the same run. `None` if it is not a saved run.
-    pub fn replay_check(&self) -> Option<ReplayCheck> {
+    pub(crate) fn replay_check(&self) -> Option<ReplayCheck> {
         self.replay_check
     }
 

@@ -64,7 +64,7 @@ pub struct RecipeBounds {
 
 impl RecipeBounds {
     /// The bounds of the exploration, without `may` and `after`.
-    pub fn bounds(self) -> Bounds {
+    pub(crate) fn bounds(self) -> Bounds {
         let RecipeBounds { terms, log, requests, crashes, duplicates, beats, retries, late, may: _, after: _ } = self;
         Bounds { epochs: terms, slots: log, requests, crashes, duplicates, beats, retries, late, ..Bounds::default() }
     }
@@ -76,7 +76,7 @@ impl BugRecipe {
     /// # Errors
     ///
     /// If the recipe names a setting or a step that does not exist. The tests run every shipped recipe.
-    pub fn settings(&self, with_bug: bool) -> Result<Settings, Refused> {
+    pub(crate) fn settings(&self, with_bug: bool) -> Result<Settings, Refused> {
         let mut settings = Settings::default();
         settings.set("protocol", self.protocol)?;
         if with_bug {
@@ -90,7 +90,7 @@ impl BugRecipe {
     /// # Errors
     ///
     /// As [`BugRecipe::settings`].
-    pub fn apply_to(&self, mut settings: Settings) -> Result<Settings, Refused> {
+    pub(crate) fn apply_to(&self, mut settings: Settings) -> Result<Settings, Refused> {
         let bug = bugs(self.protocol)?.iter().find(|bug| bug.name == self.bug);
         let with = bug.map_or(&[][..], |bug| bug.with);
         with.iter().chain(self.set).try_for_each(|(name, value)| settings.set(name, value))?;
@@ -118,7 +118,7 @@ pub fn recipes() -> Vec<BugRecipe> {
 /// # Errors
 ///
 /// If there is none.
-pub fn recipe_for(bug: &str) -> Result<BugRecipe, Refused> {
+pub(crate) fn recipe_for(bug: &str) -> Result<BugRecipe, Refused> {
     let all = recipes();
     all.iter().find(|recipe| recipe.bug == bug).copied().ok_or_else(|| {
         let known: Vec<&str> = all.iter().map(|recipe| recipe.bug).collect();

@@ -14,7 +14,7 @@ use crate::types::Time;
 /// The status of an exploration, for the page.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ExploreStatus {
+pub(crate) struct ExploreStatus {
     /// `running`, `exhausted` (every state was visited), `found` (an invariant is broken) or `full` (the limit of
     /// states is reached).
     #[cfg_attr(test, ts(type = "'running' | 'exhausted' | 'found' | 'full'"))]
@@ -38,7 +38,7 @@ pub struct ExploreStatus {
 /// A schedule that breaks an invariant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Counterexample {
+pub(crate) struct Counterexample {
     /// The name of the invariant: `election-safety`.
     pub invariant: &'static str,
     /// The invariant in one sentence.
@@ -57,7 +57,7 @@ pub struct Counterexample {
 }
 
 /// An exploration that starts at a moment of a run.
-pub struct Exploration {
+pub(crate) struct Exploration {
     /// The run at this moment.
     run: Run,
     explorer: Box<dyn AnyExplorer>,
@@ -71,7 +71,7 @@ impl Exploration {
     /// # Errors
     ///
     /// If the run never reaches this moment, if an invariant is already broken there, or if the bounds are invalid.
-    pub fn new(scenario: &Scenario, config: &ExploreConfig) -> Result<Exploration, Refused> {
+    pub(crate) fn new(scenario: &Scenario, config: &ExploreConfig) -> Result<Exploration, Refused> {
         let mut run = Run::new(scenario)?;
         run.open()?;
         let bounds = config.bounds(run.cluster())?;
@@ -85,7 +85,7 @@ impl Exploration {
     /// # Errors
     ///
     /// None: a schedule that was found consists of steps of this cluster, so their texts parse.
-    pub fn advance(&mut self, moves: u64) -> Result<bool, Refused> {
+    pub(crate) fn advance(&mut self, moves: u64) -> Result<bool, Refused> {
         let status = self.explorer.advance(moves);
         if self.found.is_none()
             && let Some(found) = self.explorer.found()
@@ -99,7 +99,7 @@ impl Exploration {
     }
 
     /// Doubles the limit of states if the exploration has reached it. The exploration can continue then.
-    pub fn double_max_states(&mut self) {
+    pub(crate) fn double_max_states(&mut self) {
         if self.explorer.status() == Status::Full {
             self.max_states = self.max_states.saturating_mul(2);
             self.explorer.set_max_states(self.max_states);
@@ -107,12 +107,12 @@ impl Exploration {
     }
 
     /// What the chosen checks have left out in any state so far.
-    pub fn gaps(&self) -> Vec<Gap> {
+    pub(crate) fn gaps(&self) -> Vec<Gap> {
         self.explorer.gaps()
     }
 
     /// The current status.
-    pub fn status(&self) -> ExploreStatus {
+    pub(crate) fn status(&self) -> ExploreStatus {
         let ExploreProgress { states, moves, depth, waiting, .. } = self.explorer.progress();
         ExploreStatus {
             status: self.explorer.status().name(),
@@ -133,7 +133,11 @@ impl Exploration {
 /// # Errors
 ///
 /// If the schedule does not belong to this run.
-pub fn counterexample_scenario(cluster: &Playground, found: &Schedule, source: &str) -> Result<Scenario, Refused> {
+pub(crate) fn counterexample_scenario(
+    cluster: &Playground,
+    found: &Schedule,
+    source: &str,
+) -> Result<Scenario, Refused> {
     let before = Scenario::from_run(cluster);
     let moment = cluster.moment();
     let has_past = cluster.steps() > 0 || moment.at > Time::START;

@@ -19,7 +19,7 @@ use crate::types::read_switch;
 /// How often one kind of event may happen. A form shows a number field for each.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Limit {
+pub(crate) struct Limit {
     /// The name for [`ExploreConfig::set`]: `crashes`.
     pub name: &'static str,
     /// The label of the field: `crashes`.
@@ -35,7 +35,7 @@ pub struct Limit {
 /// What a form for an exploration can offer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ExploreOptions {
+pub(crate) struct ExploreOptions {
     /// A number field for each kind of event.
     pub limits: Vec<Limit>,
     /// The invariants of the protocol. An exploration checks one of them or all.
@@ -51,7 +51,7 @@ impl ExploreOptions {
     /// # Errors
     ///
     /// If the protocol does not exist.
-    pub fn new(protocol: &str) -> Result<ExploreOptions, Refused> {
+    pub(crate) fn new(protocol: &str) -> Result<ExploreOptions, Refused> {
         Ok(ExploreOptions {
             limits: ExploreConfig::limits(&playground::card(protocol)?.words),
             invariants: playground::invariants(protocol)?,
@@ -126,7 +126,7 @@ fn describe_limit(kind: LimitKind, words: &Vocabulary) -> (String, String) {
 
 /// What an exploration covers, and in which order it visits states.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ExploreConfig {
+pub(crate) struct ExploreConfig {
     /// In the order of [`LIMITS`].
     limits: [u8; LIMITS.len()],
     in_order: bool,
@@ -167,7 +167,7 @@ impl Default for ExploreConfig {
 
 impl ExploreConfig {
     /// All limits, described in the terms of a protocol.
-    pub fn limits(words: &Vocabulary) -> Vec<Limit> {
+    pub(crate) fn limits(words: &Vocabulary) -> Vec<Limit> {
         let limit = |(kind, name, value)| {
             let (label, sentence) = describe_limit(kind, words);
             Limit { name, label, sentence, max: MAX_LIMIT, value }
@@ -196,7 +196,7 @@ impl ExploreConfig {
     /// # Errors
     ///
     /// If the name is unknown or the value does not fit.
-    pub fn set(&mut self, name: &str, value: &str) -> Result<(), Refused> {
+    pub(crate) fn set(&mut self, name: &str, value: &str) -> Result<(), Refused> {
         let value = value.trim();
         let invalid = |expected: &str| Refused(format!("`{name} = {value}` is invalid: expected {expected}"));
         if let Some(index) = LIMITS.iter().position(|(_, limit, _)| *limit == name) {
@@ -245,7 +245,7 @@ impl ExploreConfig {
     }
 
     /// The order in which states are visited.
-    pub fn search(&self) -> Search {
+    pub(crate) fn search(&self) -> Search {
         match self.search {
             SearchOrder::Random => Search::Random(self.seed),
             SearchOrder::Depth => Search::Depth,
@@ -258,7 +258,7 @@ impl ExploreConfig {
     /// # Errors
     ///
     /// If one of the steps in `may` is not a step.
-    pub fn bounds(&self, cluster: &Playground) -> Result<Bounds, Refused> {
+    pub(crate) fn bounds(&self, cluster: &Playground) -> Result<Bounds, Refused> {
         let view = cluster.view(None);
         let epoch = view.nodes.iter().filter_map(|card| card.node.epoch.as_ref()).map(|epoch| epoch.number).max();
         let [epochs, slots, requests, reads, crashes, losses, duplicates, beats, retries] = self.limits;

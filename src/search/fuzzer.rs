@@ -119,8 +119,7 @@ impl Fuzzer {
     }
 
     /// Like [`Fuzzer::new`], but uses what is known about the injected bug: it also explores schedules, or runs all
-    /// seeds with the settings of the [recipe](crate::search::bug_recipes). Without a bug, or with several, there is no
-    /// difference.
+    /// seeds with the settings of the recipe. Without a bug, or with several, there is no difference.
     ///
     /// # Errors
     ///
@@ -146,7 +145,6 @@ impl Fuzzer {
     /// # Errors
     ///
     /// As [`Fuzzer::new`].
-    #[doc(hidden)]
     pub fn aimed(self) -> Result<Fuzzer, Refused> {
         let run = self.config.start_aimed(self.seed)?;
         Ok(Fuzzer { start: SwarmConfig::start_aimed, audience: Audience::Learner, run, ..self })

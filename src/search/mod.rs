@@ -11,7 +11,8 @@
 //! A failing run in three lines: [`FailingRun`] says how to repeat it, [`Shrinker`] makes it small.
 //!
 //! ```
-//! use raft_playground::search::{FailingRun, Shrinker};
+//! use raft_playground::internals::methods::*;
+//! use raft_playground::internals::search::{FailingRun, Shrinker};
 //! use raft_playground::scenario::{Run, Scenario};
 //!
 //! // A read `by local` returns what the node itself has, even if other nodes have committed more.
@@ -28,22 +29,34 @@
 //! ```
 
 mod bug_exploration;
-pub mod bug_recipes;
+pub(crate) mod bug_recipes;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "the web app's workers use it"))]
 mod exploration;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "the web app's workers use it"))]
 mod explore_config;
 pub(crate) mod find_bug;
 mod fuzzer;
 mod shrink;
+#[cfg(not(target_arch = "wasm32"))]
 mod shrink_liveness;
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code, reason = "the web app's workers use it"))]
 mod suggested_bounds;
 mod swarm;
 #[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
 pub(crate) mod swarm_gaps;
 
-pub use exploration::{Counterexample, Exploration, ExploreStatus, counterexample_scenario};
-pub use explore_config::{ExploreConfig, ExploreOptions, Limit};
-pub use find_bug::{ControlSearch, Reproduction, find_bug, search_without_bug};
-pub use fuzzer::{FoundFailure, Fuzzer, FuzzerStatus};
-pub use shrink::{FailingRun, ShrinkProgress, Shrinker};
-pub use suggested_bounds::{SuggestedBounds, suggested_bounds};
-pub use swarm::{ANY_INVARIANT, FailedSeed, SeedRun, SwarmConfig};
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use exploration::Exploration;
+pub(crate) use exploration::counterexample_scenario;
+pub(crate) use explore_config::ExploreConfig;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use explore_config::ExploreOptions;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use find_bug::ControlSearch;
+pub use find_bug::{Reproduction, find_bug, search_without_bug};
+pub use fuzzer::Fuzzer;
+pub use shrink::{FailingRun, Shrinker};
+pub(crate) use suggested_bounds::{SuggestedBounds, suggested_bounds};
+pub use swarm::{FailedSeed, SeedRun, SwarmConfig};
+#[cfg(test)]
+pub(crate) use {exploration::ExploreStatus, fuzzer::FuzzerStatus};

@@ -17,7 +17,7 @@ impl SwarmConfig {
     ///
     /// If the settings of the swarm are invalid, so that it has no runs.
     #[must_use]
-    pub fn shrink_liveness(&self, failed: FailedSeed) -> FailedSeed {
+    pub(crate) fn shrink_liveness(&self, failed: FailedSeed) -> FailedSeed {
         self.shrink_liveness_until(SwarmConfig::start, failed, &|| false)
     }
 

@@ -11,7 +11,7 @@ use crate::sim::Refused;
 /// The bounds and settings that show an injected bug.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct SuggestedBounds {
+pub(crate) struct SuggestedBounds {
     /// The name of the bug.
     pub bug: &'static str,
     /// Names and values for [`crate::search::ExploreConfig::set`].
@@ -28,7 +28,7 @@ const NEED_TWO_NEW_EPOCHS: [&str; 1] = ["count_votes_of_old_term"];
 /// # Errors
 ///
 /// If the protocol does not exist.
-pub fn suggested_bounds(protocol: &str) -> Result<Vec<SuggestedBounds>, Refused> {
+pub(crate) fn suggested_bounds(protocol: &str) -> Result<Vec<SuggestedBounds>, Refused> {
     let known = bugs(protocol)?;
     let suggest = |recipe: &BugRecipe| {
         // Recipes without late messages need so many states that the history of a run makes them too large.

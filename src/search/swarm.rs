@@ -3,7 +3,7 @@
 //! This is *swarm testing*: a run in which everything can go wrong rarely reaches the states that need a few kinds of
 //! faults in large numbers. So each seed turns each option and each kind of fault on with a probability of one half.
 
-use crate::check::{Gap, LIVENESS};
+use crate::check::LIVENESS;
 use crate::drive::fault_run::{Failed, Passed};
 use crate::drive::replay::TimedStep;
 use crate::playground::settings::Settings;
@@ -18,7 +18,7 @@ use crate::sim::{Links, Refused, Rule, Step};
 use crate::types::{Span, Time};
 
 /// The value of [`SwarmConfig::invariant`] that checks all invariants.
-pub const ANY_INVARIANT: &str = "any";
+pub(crate) const ANY_INVARIANT: &str = "any";
 
 /// How many steps a run takes before it asks again whether to stop.
 const STEPS_PER_SLICE: u64 = 10_000;
@@ -117,7 +117,6 @@ impl SwarmConfig {
     /// # Errors
     ///
     /// As [`SwarmConfig::draw`].
-    #[doc(hidden)]
     pub fn start_aimed(&self, seed: u64) -> Result<SeedRun, Refused> {
         self.start_with(self.draw_with(seed, Faults::Aimed)?)
     }
@@ -127,7 +126,7 @@ impl SwarmConfig {
     /// # Errors
     ///
     /// As [`SwarmConfig::draw`].
-    pub fn start_without_bug(&self, seed: u64) -> Result<SeedRun, Refused> {
+    pub(crate) fn start_without_bug(&self, seed: u64) -> Result<SeedRun, Refused> {
         let (settings, faults) = self.draw(seed)?;
         self.start_with((Settings { bug: None, ..settings }, faults))
     }
@@ -284,18 +283,18 @@ impl SeedRun {
     }
 
     /// The settings of the run, and the faults so far. With them, the run can be repeated.
-    #[doc(hidden)]
     pub fn taken(&self) -> (&Settings, &[TimedStep]) {
         (&self.settings, self.run.taken())
     }
 
     /// How many steps the run had so far.
-    pub fn steps(&self) -> u64 {
+    pub(crate) fn steps(&self) -> u64 {
         self.run.steps()
     }
 
     /// What the chosen checks have left out so far.
-    pub fn gaps(&self) -> Vec<Gap> {
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn gaps(&self) -> Vec<crate::check::Gap> {
         self.run.gaps()
     }
 }
@@ -331,11 +330,11 @@ impl FailedSeed {
     }
 
     /// The run in a form that can be shrunk. `None` if the program itself failed, and if `liveness` is broken even
-    /// without an injected bug: then use [`SwarmConfig::shrink_liveness`].
+    /// without an injected bug: then use `SwarmConfig::shrink_liveness`.
     ///
     /// # Errors
     ///
-    /// As [`FailingRun::from_steps`].
+    /// As `FailingRun::from_steps`.
     pub fn failing_run(&self) -> Option<Result<FailingRun, Refused>> {
         let until = |end| FailingRun::from_steps(&self.settings, &self.taken, end, self.invariant());
         match &self.failure {

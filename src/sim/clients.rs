@@ -148,7 +148,7 @@ pub enum LastAnswer {
 
 impl LastAnswer {
     /// Whether the store applied the command without an error.
-    pub fn is_ok(&self) -> bool {
+    pub(crate) fn is_ok(&self) -> bool {
         matches!(self, LastAnswer::Done(Ok(_)))
     }
 
@@ -221,12 +221,12 @@ impl Client {
     }
 
     /// Whether the client will never send anything again, unless the user gives it a request.
-    pub fn is_done(&self) -> bool {
+    pub(crate) fn is_done(&self) -> bool {
         self.pending.is_none() && self.due().is_none()
     }
 
     /// When the client acts next, if no answer arrives before.
-    pub fn due(&self) -> Option<Time> {
+    pub(crate) fn due(&self) -> Option<Time> {
         match self.state {
             ClientState::Idle(due) => due,
             ClientState::Waiting { until, .. } => Some(until),

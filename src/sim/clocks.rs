@@ -169,7 +169,7 @@ impl Timers {
     }
 
     /// The timer that fires first, and when. If several fire at the same time, the one with the lowest index.
-    pub fn next(&self) -> Option<(Time, usize)> {
+    pub(crate) fn next(&self) -> Option<(Time, usize)> {
         self.first
     }
 

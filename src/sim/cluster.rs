@@ -102,7 +102,7 @@ impl<P: Protocol> Cluster<P> {
     ///
     /// # Panics
     ///
-    /// If there is no node, or there are more than [`MAX_NODES`] nodes or [`MAX_CLIENTS`] clients.
+    /// If there is no node, or there are more than [`MAX_NODES`] nodes or `MAX_CLIENTS` clients.
     pub fn new(setup: Setup<P>) -> Self {
         let count = P::node_count(&setup.protocol);
         assert!((1..=MAX_NODES).contains(&count), "a cluster has 1 to {MAX_NODES} nodes, not {count}");
@@ -184,7 +184,7 @@ impl<P: Protocol> Cluster<P> {
     /// # Errors
     ///
     /// A [`Refusal`], which also has a kind and values.
-    pub fn try_apply(&mut self, step: &Step) -> Result<(), Refusal> {
+    pub(crate) fn try_apply(&mut self, step: &Step) -> Result<(), Refusal> {
         // A step checks its preconditions before it changes anything. But `apply_valid` first resets what is known
         // about the last step, so that must be saved here.
         std::mem::swap(&mut self.events, &mut self.previous_events);
@@ -225,7 +225,7 @@ impl<P: Protocol> Cluster<P> {
         u8::try_from(self.states.len()).expect("at most MAX_NODES")
     }
 
-    /// The configuration of the cluster. Single nodes can have their own, see [`Cluster::config_of`].
+    /// The configuration of the cluster. Single nodes can have their own, see `Cluster::config_of`.
     pub fn config(&self) -> &P::Config {
         &self.config
     }
@@ -266,12 +266,12 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// The nodes that accept requests from clients.
-    pub fn client_endpoints(&self) -> &[NodeId] {
+    pub(crate) fn client_endpoints(&self) -> &[NodeId] {
         &self.client_context.endpoints
     }
 
     /// Whether clients send random requests.
-    pub fn traffic(&self) -> bool {
+    pub(crate) fn traffic(&self) -> bool {
         self.clients.iter().any(|client| client.traffic)
     }
 
@@ -286,7 +286,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Whether a client sent a request or got an answer in the last step.
-    pub fn has_client_events(&self) -> bool {
+    pub(crate) fn has_client_events(&self) -> bool {
         self.summary.requested || self.summary.answered
     }
 
@@ -300,7 +300,7 @@ impl<P: Protocol> Cluster<P> {
         self.changed
     }
 
-    /// Records what a trace needs from now on: [`Cluster::last_step`], [`StepEvent::Persisted`] and
+    /// Records what a trace needs from now on: `Cluster::last_step`, [`StepEvent::Persisted`] and
     /// [`StepEvent::Outgoing`].
     pub fn record(&mut self) {
         self.recorded = true;
@@ -313,12 +313,13 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Whether [`Cluster::record`] was called.
-    pub fn is_recorded(&self) -> bool {
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn is_recorded(&self) -> bool {
         self.recorded
     }
 
     /// The last step, except for [`Step::Until`]. None if the run is not recorded.
-    pub fn last_step(&self) -> Option<&Step> {
+    pub(crate) fn last_step(&self) -> Option<&Step> {
         self.last_step.as_ref()
     }
 
@@ -338,7 +339,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// Saves memory before a copy of the cluster is kept, see [`Protocol::share`].
-    pub fn share(&mut self) {
+    pub(crate) fn share(&mut self) {
         let disks = self.hosts.iter_mut().map(|host| host.disk.durable_mut()).collect();
         P::share(&mut self.states, disks);
     }

@@ -13,24 +13,24 @@ pub(crate) const SEED: &str = "seed";
 
 impl<P: Protocol> Cluster<P> {
     /// The configuration that a node uses.
-    pub fn config_of(&self, node: NodeId) -> &P::Config {
+    pub(crate) fn config_of(&self, node: NodeId) -> &P::Config {
         self.hosts[node.index()].own_config.as_ref().unwrap_or(&self.config)
     }
 
     /// All configurations in use: that of the cluster, and those of single nodes.
-    pub fn configs(&self) -> impl Iterator<Item = &P::Config> {
+    pub(crate) fn configs(&self) -> impl Iterator<Item = &P::Config> {
         let own = self.hosts.iter().filter_map(|host| host.own_config.as_ref());
         std::iter::once(&self.config).chain(own).map(|config| &**config)
     }
 
     /// The nodes that have their own configuration.
-    pub fn nodes_with_own_config(&self) -> NodeSet {
+    pub(crate) fn nodes_with_own_config(&self) -> NodeSet {
         NodeId::all(self.count()).filter(|id| self.hosts[id.index()].own_config.is_some()).collect()
     }
 
     /// Why clients may see results that are not linearizable. None if linearizability is guaranteed. See
     /// [`Protocol::why_not_linearizable`].
-    pub fn why_not_linearizable(&self) -> Option<&'static str> {
+    pub(crate) fn why_not_linearizable(&self) -> Option<&'static str> {
         self.configs().find_map(P::why_not_linearizable)
     }
 

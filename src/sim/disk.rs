@@ -91,7 +91,7 @@ impl<P: Protocol> Disk<P> {
     }
 
     /// The data of the last backup, if there is one.
-    pub fn backup(&self) -> Option<&P::Durable> {
+    pub(crate) fn backup(&self) -> Option<&P::Durable> {
         self.backup.as_ref().map(|backup| &backup.data)
     }
 
@@ -177,7 +177,7 @@ impl<P: Protocol> Disk<P> {
     }
 
     /// When the oldest unflushed write will be flushed.
-    pub fn next_flush(&self) -> Option<Time> {
+    pub(crate) fn next_flush(&self) -> Option<Time> {
         self.pending.front().map(|oldest| oldest.due)
     }
 

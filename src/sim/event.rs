@@ -38,7 +38,7 @@ pub enum StepEvent<P: Protocol> {
 /// An event of machines, links or clients. These are the same for all protocols.
 #[derive(Clone, Debug)]
 pub enum SimEvent {
-    /// A message was sent. [`Network::flight`](super::Network::flight) returns it.
+    /// A message was sent. `Network::flight` returns it.
     Sent(MessageId),
     /// A message was duplicated.
     Duplicated {

@@ -6,11 +6,8 @@
 
 // To add an event:
 //
-// A new variant or field of `SimEvent` or Raft's `Note` needs a major version. You can add a new kind of event as long
-// as an existing variant carries its data. Events that already occur must keep their kinds, because programs rely on
-// them.
-//
-// 1. Emit the existing variant, such as `SimEvent::EnvironmentChanged` with a new step.
+// 1. Add a variant at the end of `SimEvent` or Raft's `Note`, and emit it. Events that already occur keep their kinds,
+//    because the manual lists them.
 // 2. Match the new case in this file or `src/raft/show/note_text.rs`, and describe it with a `sentence!`, which
 //    declares the kind and its values. For a `SimEvent`, check that `is_fault` and `landmark` classify it correctly.
 // 3. Give the kind a variant in `src/playground/timeline/event_data.rs`, on which stories and "Why?" can match.
@@ -35,7 +32,7 @@ type About = (Option<Process>, Description);
 
 impl<P: Protocol> StepEvent<P> {
     /// Whether [`StepEvent::describe`] returns a sentence.
-    pub fn has_text(&self) -> bool {
+    pub(crate) fn has_text(&self) -> bool {
         match self {
             StepEvent::Sim(SimEvent::Sent(_) | SimEvent::Flushed(_))
             | StepEvent::Persisted(..)
@@ -46,7 +43,7 @@ impl<P: Protocol> StepEvent<P> {
     }
 
     /// The process that the event is about, and the sentence. None for events that the event list leaves out.
-    pub fn describe(&self, name: NodeName<'_>) -> Option<(Option<Process>, EventText)> {
+    pub(crate) fn describe(&self, name: NodeName<'_>) -> Option<(Option<Process>, EventText)> {
         match self {
             StepEvent::Noted(node, note) => Some((Some((*node).into()), note.describe())),
             _ => {

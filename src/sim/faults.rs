@@ -10,7 +10,7 @@ use crate::sim::{Drift, LinkRules, Links, Rule, Step};
 use crate::types::{MAX_NODES, NodeId, NodeSet, Span, Spread, Time};
 
 /// A step and its time.
-pub type PlannedStep = (Time, Step);
+pub(crate) type PlannedStep = (Time, Step);
 
 /// Options and values that operators may set, see [`Protocol::FUZZED_OPTIONS`].
 type Options<'a> = &'a [(&'static str, &'static str)];
@@ -156,13 +156,13 @@ impl FaultConfig {
 
     /// Adds steps to take when all faults are repaired, such as those that restore the cluster's own network rules.
     #[must_use]
-    pub fn with_final_steps(self, steps: Vec<Step>) -> FaultConfig {
+    pub(crate) fn with_final_steps(self, steps: Vec<Step>) -> FaultConfig {
         FaultConfig { final_steps: steps, ..self }
     }
 
     /// Keeps operators from changing these options.
     #[must_use]
-    pub fn with_fixed_options(self, names: Vec<String>) -> FaultConfig {
+    pub(crate) fn with_fixed_options(self, names: Vec<String>) -> FaultConfig {
         FaultConfig { fixed_options: names, ..self }
     }
 
@@ -173,7 +173,7 @@ impl FaultConfig {
     }
 
     /// Whether faults of this kind can happen.
-    pub fn has(&self, kind: FaultKind) -> bool {
+    pub(crate) fn has(&self, kind: FaultKind) -> bool {
         self.kinds & kind.bit() != 0
     }
 
@@ -332,7 +332,7 @@ pub(crate) fn repair_steps(nodes: u8) -> Vec<Step> {
 ///
 /// Some links are cut, in one or both directions, and a minority of the nodes may crash or be paused. One of the
 /// `client_endpoints`, the hub, stays connected to a majority. Whether it can lead also depends on the logs.
-pub fn partial_partition(seed: u64, nodes: u8, client_endpoints: &[NodeId]) -> Vec<Step> {
+pub(crate) fn partial_partition(seed: u64, nodes: u8, client_endpoints: &[NodeId]) -> Vec<Step> {
     let mut draws = Draws::new(seed, Stream::PartialPartition);
     if !draws.one_in(3) || client_endpoints.is_empty() {
         return Vec::new();

@@ -23,7 +23,7 @@ pub struct Flight<M> {
 
 impl<M> Flight<M> {
     /// When it arrives or is lost.
-    pub fn due(&self) -> Time {
+    pub(crate) fn due(&self) -> Time {
         self.lost.map_or(self.arrives, |(time, _)| time)
     }
 

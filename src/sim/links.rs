@@ -59,7 +59,7 @@ impl LinkRules {
     }
 }
 
-/// A new value for one of the [`LinkRules`].
+/// A new value for one of the `LinkRules`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Rule {
     /// How long a message takes to arrive.
@@ -137,7 +137,7 @@ pub enum Links {
 
 impl Links {
     /// Whether the link from one process to another is among them.
-    pub fn contains(self, from: Process, to: Process) -> bool {
+    pub(crate) fn contains(self, from: Process, to: Process) -> bool {
         match self {
             Links::All => true,
             Links::One(a, b) => (from, to) == (a, b),
@@ -196,7 +196,7 @@ impl LinkTable {
     }
 
     /// All nodes, then all clients.
-    pub fn processes(&self) -> impl Iterator<Item = Process> + Clone + use<> {
+    pub(crate) fn processes(&self) -> impl Iterator<Item = Process> + Clone + use<> {
         let clients = (1..=self.clients).map(|n| Process::Client(ClientId(n)));
         NodeId::all(self.nodes).map(Process::Node).chain(clients)
     }
@@ -317,7 +317,7 @@ impl LinkTable {
     }
 
     /// Whether any link duplicates messages.
-    pub fn any_duplication(&self) -> bool {
+    pub(crate) fn any_duplication(&self) -> bool {
         let duplicates = |rules: &LinkRules| rules.duplication != Ratio::NEVER;
         duplicates(&self.ordinary) || self.own.iter().any(|own| duplicates(&own.rules))
     }

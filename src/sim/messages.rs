@@ -7,7 +7,7 @@ use crate::sim::{Cluster, Flight, Links, Step};
 use crate::types::{MessageId, NodeId, Process, Span, Time};
 
 /// The highest number of messages that one `settle` delivers. It only matters for a protocol that never stops sending.
-pub const MAX_SETTLED_MESSAGES: u64 = 10_000;
+pub(crate) const MAX_SETTLED_MESSAGES: u64 = 10_000;
 
 /// What can be done to a message.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -24,7 +24,7 @@ pub enum MessageOp {
 
 impl MessageOp {
     /// The step that does this to a message.
-    pub fn step(self, id: MessageId) -> Step {
+    pub(crate) fn step(self, id: MessageId) -> Step {
         match self {
             MessageOp::Deliver => Step::Deliver(id),
             MessageOp::Drop => Step::Drop(id),
@@ -35,14 +35,14 @@ impl MessageOp {
 }
 
 /// The kind of a message, as scripts write it: the legend's `AppendEntries, empty` is the kind `AppendEntries`.
-pub fn message_kind(kind: &str) -> &str {
+pub(crate) fn message_kind(kind: &str) -> &str {
     kind.split(',').next().unwrap_or(kind)
 }
 
 impl<P: Protocol> Cluster<P> {
     /// All messages that have not arrived: those on the network, and those that wait at a node that was paused, which
     /// come first. Messages that the network will lose are among them.
-    pub fn pending_messages(&self) -> impl Iterator<Item = &Flight<P::Message>> {
+    pub(crate) fn pending_messages(&self) -> impl Iterator<Item = &Flight<P::Message>> {
         let waiting = NodeId::all(self.count()).flat_map(|id| &self.host(id).held);
         waiting.chain(self.network().flights())
     }
@@ -51,7 +51,7 @@ impl<P: Protocol> Cluster<P> {
     /// Messages to a paused node are left out.
     ///
     /// `deliver all` carries out these steps. `settle` carries out the first one again and again, until there is none.
-    pub fn delivery_steps(&self, links: Links) -> Vec<Step> {
+    pub(crate) fn delivery_steps(&self, links: Links) -> Vec<Step> {
         let mut oldest_first: Vec<(Time, MessageId)> = Vec::new();
         for &Flight { id, sent, .. } in self.pending_messages() {
             let is_paused = matches!(id.to, Process::Node(node) if self.host(node).paused);
@@ -68,7 +68,7 @@ impl<P: Protocol> Cluster<P> {
     }
 
     /// The oldest message on a link, of this kind or of any.
-    pub fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId> {
+    pub(crate) fn oldest_message(&self, from: Process, to: Process, kind: Option<&str>) -> Option<MessageId> {
         let mut oldest = None;
         for Flight { id, payload, .. } in self.pending_messages() {
             let is_on_link = id.from == from && id.to == to;

@@ -13,14 +13,14 @@ use crate::types::{MessageId, Process, Span, Time};
 
 impl<M: DescribeMessage> Flight<M> {
     /// The message as the page shows it.
-    pub fn view(&self) -> FlightView {
+    pub(crate) fn view(&self) -> FlightView {
         FlightView { id: self.id, sent: self.sent, arrives: self.arrives, message: self.payload.view() }
     }
 }
 
 /// A message in flight as the page shows it, without any protocol's own types.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct FlightView {
+pub(crate) struct FlightView {
     /// Its ID.
     pub id: MessageId,
     /// When it was sent.
@@ -99,7 +99,7 @@ impl<M: Clone + Eq> Network<M> {
     }
 
     /// The message that arrives or is lost next.
-    pub fn next(&self) -> Option<&Flight<M>> {
+    pub(crate) fn next(&self) -> Option<&Flight<M>> {
         self.flights.iter().next()
     }
 
@@ -116,7 +116,7 @@ impl<M: Clone + Eq> Network<M> {
     }
 
     /// The message with this ID, if it is in flight.
-    pub fn flight(&self, id: MessageId) -> Option<&Flight<M>> {
+    pub(crate) fn flight(&self, id: MessageId) -> Option<&Flight<M>> {
         // Searches from the last one, because most callers look for a message that was just sent.
         self.flights.iter().rfind(|flight| flight.id == id)
     }

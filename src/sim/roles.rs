@@ -31,7 +31,7 @@ pub struct Roles {
 
 impl Roles {
     /// Whether a word contains a role: `leader`, `n1->follower`.
-    pub fn named_in(word: &str) -> bool {
+    pub(crate) fn named_in(word: &str) -> bool {
         word.split(['-', '>']).any(|end| matches!(end, "leader" | "follower"))
     }
 
@@ -45,7 +45,7 @@ impl Roles {
     /// # Errors
     ///
     /// One sentence, if the text is not a node, or if no node has the role.
-    pub fn node(self, text: &str) -> Result<NodeId, String> {
+    pub(crate) fn node(self, text: &str) -> Result<NodeId, String> {
         match text {
             "leader" => self.leader.ok_or_else(|| NO_LEADER.to_string()),
             "follower" => self.follower.ok_or_else(|| NO_FOLLOWER.to_string()),
@@ -58,7 +58,7 @@ impl Roles {
     /// # Errors
     ///
     /// As [`Roles::node`].
-    pub fn process(self, text: &str) -> Result<Process, String> {
+    pub(crate) fn process(self, text: &str) -> Result<Process, String> {
         if Roles::named_in(text) { self.node(text).map(Process::Node) } else { text.parse() }
     }
 
@@ -67,7 +67,7 @@ impl Roles {
     /// # Errors
     ///
     /// As [`Roles::node`].
-    pub fn links(self, text: &str) -> Result<Links, String> {
+    pub(crate) fn links(self, text: &str) -> Result<Links, String> {
         if !Roles::named_in(text) {
             return text.parse();
         }

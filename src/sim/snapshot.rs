@@ -21,7 +21,7 @@ struct SavedNode<P: Protocol> {
 
 /// A saved state of a cluster. Snapshots share the memory of nodes that are equal.
 #[derive(Clone, Debug)]
-pub struct ClusterSnapshot<P: Protocol> {
+pub(crate) struct ClusterSnapshot<P: Protocol> {
     nodes: Vec<Arc<SavedNode<P>>>,
     clients: Arc<Vec<Client>>,
     network: Network<P::Message>,
@@ -37,7 +37,7 @@ impl<P: Protocol> Cluster<P> {
     ///
     /// If `base` is given, the cluster must have been in that state before, and `changed` must contain all nodes that
     /// have changed since. The new snapshot shares the other nodes with `base`.
-    pub fn snapshot(&self, base: Option<&ClusterSnapshot<P>>, changed: NodeSet) -> ClusterSnapshot<P> {
+    pub(crate) fn snapshot(&self, base: Option<&ClusterSnapshot<P>>, changed: NodeSet) -> ClusterSnapshot<P> {
         let save_node = |id: NodeId| match base {
             Some(base) if !changed.contains(id) => base.nodes[id.index()].clone(),
             _ => Arc::new(SavedNode { state: self.states[id.index()].clone(), host: self.hosts[id.index()].clone() }),
@@ -62,7 +62,7 @@ impl<P: Protocol> Cluster<P> {
     ///
     /// `base` must be the snapshot of an earlier state of this cluster, and `changed` must contain all nodes that have
     /// changed since.
-    pub fn restore(&mut self, snapshot: &ClusterSnapshot<P>, base: &ClusterSnapshot<P>, changed: NodeSet) {
+    pub(crate) fn restore(&mut self, snapshot: &ClusterSnapshot<P>, base: &ClusterSnapshot<P>, changed: NodeSet) {
         // The snapshot may have fewer or more nodes.
         self.states.truncate(snapshot.nodes.len());
         self.hosts.truncate(snapshot.nodes.len());
@@ -106,13 +106,13 @@ impl<P: Protocol> Cluster<P> {
 
     /// Whether all links, disks and configurations are the same, so that exchanging the IDs of nodes changes nothing
     /// else.
-    pub fn is_symmetric(&self) -> bool {
+    pub(crate) fn is_symmetric(&self) -> bool {
         let is_ordinary = |host: &Host<P>| host.disk.is_instant() && !host.paused && host.own_config.is_none();
         self.hosts.iter().all(is_ordinary) && !self.network.links.any_cut()
     }
 
     /// Hashes the cut links and the configuration of the cluster.
-    pub fn fold_environment(&self, hasher: &mut StableHasher) {
+    pub(crate) fn fold_environment(&self, hasher: &mut StableHasher) {
         self.network.links.fold(hasher);
         self.config.hash(hasher);
     }

@@ -6,20 +6,17 @@
 
 // To add a step:
 //
-// Users' programs may match `Step` exhaustively, so a new variant or field needs a major version, and
-// `cargo test --test native released::` rejects it. The same applies to `AdminCommand`, `DiskOp` and `ScriptAction`.
-// There are two compatible ways to add a step.
+// If an existing step can express it, add only a shorthand, as `heal` is for `heal all`. In `src/sim/step_text.rs`,
+// parse it in `Step::read`, and add its verb to `FIRST_WORDS`. Saved runs contain the step that it stands for.
+// Otherwise:
 //
-// If an existing step can express it, add a shorthand, as `heal` is for `heal all`. In `src/sim/step_text.rs`, parse it
-// in `Step::read`, and add its verb to `FIRST_WORDS`. Saved runs contain the step that it stands for.
-//
-// If it needs new behavior, reserve a name for `set`, as `set seed 7` does:
-//
-// 1. Match `Step::Set` with that name in `apply_admin` in `src/sim/admin.rs`, above the arm for options. The name hides
-//    any protocol's option of the same name, so choose one that users are unlikely to have.
-// 2. Emit `SimEvent::EnvironmentChanged`, and give the event its own kind, as `event_text.rs` describes. The fuzzer
-//    won't generate the step, and "Why?" won't consider it as a cause, unless you add it to `src/sim/faults.rs` and
-//    `src/playground/explain/experiments/faults.rs`.
+// 1. Add a variant at the end of `Step`. The hash of a run covers the positions of the variants.
+// 2. In `src/sim/step_text.rs`, parse it as above, and print it. The compiler lists the other places that must handle
+//    it, such as `apply_admin` in `src/sim/admin.rs`.
+// 3. Emit an event, as `event_text.rs` describes.
+// 4. To let the fuzzer take the step, add it to `src/sim/faults.rs`. Add it to `tests/native/common/any_step.rs`, too.
+// 5. Earlier releases can't read a file with this step, so such a file needs a new format in `src/scenario/format.rs`,
+//    as one with a `point` line has.
 //
 // In both cases, describe the step in `docs/scenarios/reference.md`, including its grammar, and run `cargo test`.
 

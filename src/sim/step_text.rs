@@ -34,7 +34,7 @@ const FIRST_WORDS: &str = "crash, restart, pause, resume, timeout, isolate, part
 
 impl Step {
     /// Whether some step begins with this word.
-    pub fn is_first_word(word: &str) -> bool {
+    pub(crate) fn is_first_word(word: &str) -> bool {
         // The list is written for users, so it contains an "or" that is no step.
         word != "or" && FIRST_WORDS.split([',', ' ']).any(|known| known == word)
     }
@@ -58,7 +58,7 @@ impl Step {
     /// # Errors
     ///
     /// As [`Step::parse`], or if no node has the role.
-    pub fn read(line: &str, timers: &[&'static str], roles: Roles) -> Result<Step, String> {
+    pub(crate) fn read(line: &str, timers: &[&'static str], roles: Roles) -> Result<Step, String> {
         let words: Vec<&str> = line.split_whitespace().collect();
         let Some((&verb, rest)) = words.split_first() else {
             return Err(format!("the step is empty: expected {FIRST_WORDS}"));

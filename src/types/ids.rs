@@ -10,7 +10,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 /// The maximum number of nodes in a cluster.
 pub const MAX_NODES: u8 = 16;
 /// The maximum number of clients.
-pub const MAX_CLIENTS: u8 = 9;
+pub(crate) const MAX_CLIENTS: u8 = 9;
 
 /// The ID of a node, from 1. Its text is `n3`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -62,6 +62,7 @@ impl fmt::Display for ClientId {
 /// A sender or receiver of messages: a node or a client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS), ts(type = "string"))]
+#[non_exhaustive]
 pub enum Process {
     /// A node.
     Node(NodeId),
@@ -258,7 +259,7 @@ impl<'de> Deserialize<'de> for NodeId {
     }
 }
 
-/// Only the simulation is limited to [`MAX_CLIENTS`].
+/// Only the simulation is limited to `MAX_CLIENTS`.
 impl<'de> Deserialize<'de> for ClientId {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let number = String::deserialize(from)?.strip_prefix('c').and_then(|number| number.parse().ok());

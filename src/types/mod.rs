@@ -5,7 +5,7 @@
 
 mod ids;
 mod message_id;
-mod persistent_vec;
+pub(crate) mod persistent_vec;
 mod renaming;
 mod sorted_map;
 mod spelling;
@@ -17,15 +17,16 @@ use std::fmt;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+pub(crate) use ids::MAX_CLIENTS;
 pub use ids::{ClientId, MAX_NODES, NodeId, NodeSet, Process};
 pub use message_id::MessageId;
+pub(crate) use persistent_vec::PersistentVec;
 pub use renaming::Renaming;
+pub use sorted_map::SortedMap;
 pub(crate) use spelling::{did_you_mean, excerpt, fold_name, suggest_setting, unknown_name};
 pub use time::{Span, Spread, Time};
 pub(crate) use time_text::TimeUnit;
 pub(crate) use typed_value::{read_decimal, read_switch};
-#[doc(hidden)]
-pub use {ids::MAX_CLIENTS, persistent_vec::PersistentVec, sorted_map::SortedMap};
 
 /// Immutable text for keys and values. Cloning it does not copy the text.
 pub type Text = std::sync::Arc<str>;

@@ -35,19 +35,14 @@ impl<T> PersistentVec<T> {
     }
 
     /// The number of values.
+    #[allow(clippy::len_without_is_empty, reason = "it is public only for benchmarks")]
     pub fn len(&self) -> usize {
         self.tail_start() + self.tail.len()
     }
 
-    /// Whether there are no values.
-    pub fn is_empty(&self) -> bool {
-        // The tail can be empty while there are chunks.
-        self.tail.is_empty() && self.chunks.is_empty() && self.blocks.is_empty()
-    }
-
     /// The value at an index.
     #[inline]
-    pub fn get(&self, index: usize) -> Option<&T> {
+    pub(crate) fn get(&self, index: usize) -> Option<&T> {
         let start = self.tail_start();
         if index >= start { self.tail.get(index - start) } else { self.get_shared(index) }
     }
@@ -68,17 +63,17 @@ impl<T> PersistentVec<T> {
     }
 
     /// The values from an index to the end.
-    pub fn range(&self, from: usize) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator {
+    pub(crate) fn range(&self, from: usize) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator {
         (from.min(self.len())..self.len()).map(|index| self.get(index).expect("the index is below the length"))
     }
 
     /// All values.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator {
+    pub(crate) fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator {
         self.range(0)
     }
 
     /// The index of the first value for which `pred` is false. Works like `slice::partition_point`.
-    pub fn partition_point(&self, pred: impl Fn(&T) -> bool) -> usize {
+    pub(crate) fn partition_point(&self, pred: impl Fn(&T) -> bool) -> usize {
         let mut low = 0;
         let mut high = self.len();
         while low < high {
@@ -91,7 +86,7 @@ impl<T> PersistentVec<T> {
 
 impl<T: Clone> PersistentVec<T> {
     /// Appends a value.
-    pub fn push(&mut self, value: T) {
+    pub(crate) fn push(&mut self, value: T) {
         self.tail.push(value);
         if self.tail.len() == SIZE {
             // Draining keeps the memory of the tail for the next chunk.
@@ -103,7 +98,7 @@ impl<T: Clone> PersistentVec<T> {
     }
 
     /// Copies up to `count` values, beginning at an index.
-    pub fn slice(&self, from: usize, count: usize) -> Arc<[T]> {
+    pub(crate) fn slice(&self, from: usize, count: usize) -> Arc<[T]> {
         let to = self.len().min(from.saturating_add(count));
         match from.checked_sub(self.tail_start()) {
             // Most callers ask for the latest values.
@@ -118,14 +113,6 @@ impl<T: Clone> PersistentVec<T> {
             self.chunks = self.blocks.pop().map_or_else(Vec::new, |block| block.to_vec());
         }
         self.tail = self.chunks.pop().map_or_else(Vec::new, |chunk| chunk.to_vec());
-    }
-
-    /// Removes and returns the last value.
-    pub fn pop(&mut self) -> Option<T> {
-        if self.tail.is_empty() {
-            self.reopen_last_chunk();
-        }
-        self.tail.pop()
     }
 
     /// Keeps only the first `len` values.
@@ -149,7 +136,7 @@ impl<T: Clone> PersistentVec<T> {
     }
 
     /// The value at an index, for changing it. Other copies of the vector keep the old value.
-    pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+    pub(crate) fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         if let Some(index) = index.checked_sub(self.tail_start()) {
             return self.tail.get_mut(index);
         }
@@ -166,7 +153,7 @@ impl<T: Clone> PersistentVec<T> {
 impl<T: Eq> PersistentVec<T> {
     /// Saves memory: where this vector and `other` have equal blocks or chunks at the same index, both use the same
     /// memory afterwards. Comparing memory that they share already costs almost nothing.
-    pub fn share(&mut self, other: &Self) {
+    pub(crate) fn share(&mut self, other: &Self) {
         share_equal(&mut self.blocks, &other.blocks);
         // Otherwise, chunks at the same index have different positions in the two vectors.
         if self.blocks.len() == other.blocks.len() {
@@ -230,7 +217,7 @@ mod tests {
         for len in LENGTHS {
             let persistent = counted(len);
             let vec = (0..len).collect::<Vec<usize>>();
-            assert_eq!((persistent.len(), persistent.is_empty()), (len, len == 0));
+            assert_eq!(persistent.len(), len);
             assert!(persistent.iter().eq(vec.iter()) && persistent.iter().rev().eq(vec.iter().rev()), "{len}");
             assert_eq!((persistent.last(), persistent.get(len)), (vec.last(), None));
             // `Vec` hashes plain numbers as one run of bytes, so compare hashes of another type.
@@ -255,10 +242,8 @@ mod tests {
                 assert_eq!(values, counted(len.min(cut)), "{len} cut to {cut}");
                 values.push(len.min(cut));
                 assert_eq!(values, counted(len.min(cut) + 1));
-                assert_eq!(values.pop(), Some(len.min(cut)));
             }
         }
-        assert_eq!(PersistentVec::<u8>::default().pop(), None);
     }
 
     #[test]

@@ -10,10 +10,9 @@ pub struct Renaming {
     number: [u8; MAX_NODES as usize + 1],
 }
 
-#[doc(hidden)]
 impl Renaming {
     /// The renaming that changes nothing.
-    pub const IDENTITY: Renaming = {
+    pub(crate) const IDENTITY: Renaming = {
         let mut number = [0; MAX_NODES as usize + 1];
         let mut n = 1;
         while n <= MAX_NODES {
@@ -24,19 +23,19 @@ impl Renaming {
     };
 
     /// The new ID of a node. An ID above [`MAX_NODES`] stays as it is.
-    pub fn of(&self, id: NodeId) -> NodeId {
+    pub(crate) fn of(&self, id: NodeId) -> NodeId {
         self.number.get(usize::from(id.0)).map_or(id, |number| NodeId(*number))
     }
 
     /// The new IDs of a set of nodes.
-    pub fn of_all(&self, ids: NodeSet) -> NodeSet {
+    pub(crate) fn of_all(&self, ids: NodeSet) -> NodeSet {
         ids.iter().map(|id| self.of(id)).collect()
     }
 
     /// Returns all renamings that exchange IDs only within the given groups, beginning with [`Renaming::IDENTITY`].
     ///
     /// There are at most `limit`. If there would be more, the last nodes of a group keep their IDs.
-    pub fn all_within(groups: &[NodeSet], limit: usize) -> Vec<Renaming> {
+    pub(crate) fn all_within(groups: &[NodeSet], limit: usize) -> Vec<Renaming> {
         let mut all = vec![Renaming::IDENTITY];
         for group in groups {
             let mut members: Vec<NodeId> = group.iter().collect();

@@ -12,7 +12,6 @@ use crate::scenario::awaited;
 use crate::sim::{Client, LastAnswer};
 use crate::types::{ClientId, Time};
 
-#[doc(hidden)]
 #[wasm_bindgen]
 impl Playground {
     /// The time at which `tick(micros)` would end. Fails like `tick`.

@@ -36,16 +36,12 @@ pub use bugs::*;
 pub use explore_options::*;
 pub use files::*;
 #[cfg(feature = "histories")]
-#[doc(hidden)]
 pub use history::JudgedHistory;
 pub use js_types::*;
-#[doc(hidden)]
 pub use outline::*;
 pub use questions::*;
 #[cfg(feature = "histories")]
-#[doc(hidden)]
 pub use test_run::*;
-#[doc(hidden)]
 pub use typed::*;
 #[cfg(feature = "all-protocols")]
 pub use workers::*;

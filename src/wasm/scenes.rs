@@ -48,7 +48,6 @@ impl Playground {
     }
 }
 
-#[doc(hidden)]
 #[wasm_bindgen]
 impl Playground {
     /// For the stage; not a stable interface. A copy of the current branch, in which scenes can be cut and filmed

@@ -136,7 +136,6 @@ impl Playground {
     /// # Errors
     ///
     /// None: a replay repeats steps that succeeded.
-    #[doc(hidden)]
     pub fn read_steps(&mut self, from: u32, count: u32) -> Result<js_sys::Array, JsError> {
         let cluster = self.run.cluster();
         let mut reader = cluster.reader_at(from.into(), self.reader.take()).map_err(refuse)?;

@@ -2,7 +2,7 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{JsView, add_node_details, plain, refuse, set};
+use super::{add_node_details, plain, refuse, set};
 use crate::addons::tester::checker::{Record, show};
 use crate::playground::view::{NodeCard, NodeDetails};
 use crate::protocol::view::{CommitWords, Quorum};

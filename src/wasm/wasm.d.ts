@@ -976,7 +976,7 @@ export interface NodeCard {
   node: NodeView;
 }
 
-/** What JavaScript gets about a node in addition to its `NodeCard`, which is public and cannot get fields. */
+/** What JavaScript gets about a node in addition to its `NodeCard`. */
 export interface NodeDetails {
   /** A decision needs each of these. During a joint change there are two, the new voters first. */
   quorums: Array<Quorum>;

@@ -1,7 +1,7 @@
 //! The swarm of the command line and the page, whose faults also look at the cluster.
 
-use raft_playground::playground::bugs;
-use raft_playground::search::{FailedSeed, Fuzzer, Shrinker, SwarmConfig};
+use raft_playground::internals::playground::bugs;
+use raft_playground::internals::search::{FailedSeed, Fuzzer, Shrinker, SwarmConfig};
 use raft_playground::types::Span;
 
 use crate::common::clusters::{play, protocols, scenario};

@@ -4,10 +4,13 @@
 //!
 //! `cargo test --test native bug_recipes:: -- --nocapture` prints how much was searched.
 
-use raft_playground::drive::explore::{Bounds, Search, Status};
-use raft_playground::playground::{AnyExplorer, Playground, bugs};
-use raft_playground::search::bug_recipes::{BUG_RECIPES, BugRecipe, SearchMethod, recipes};
-use raft_playground::search::{Reproduction, find_bug, search_without_bug};
+use raft_playground::internals::drive::explore::{Search, Status};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::{AnyExplorer, bugs};
+use raft_playground::internals::search::bug_recipes::{BUG_RECIPES, BugRecipe, SearchMethod, recipes};
+use raft_playground::internals::search::{Reproduction, find_bug, search_without_bug};
+use raft_playground::playground::Playground;
+use raft_playground::test_cluster::Bounds;
 
 use crate::common::clusters::{play, scenario, shipped_scenario};
 

@@ -1,13 +1,16 @@
 //! Injected bugs: each one does what its description says, breaks an invariant, and never makes the program panic.
 #![cfg(feature = "bugs")]
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground;
+use raft_playground::internals::protocols::multi_paxos::{self, Disk, Message, Timer};
+use raft_playground::internals::sim::Cluster;
+use raft_playground::playground::Playground;
 use raft_playground::playground::view::ViolationCard;
-use raft_playground::playground::{self, Playground};
 use raft_playground::protocol::{Bug, FromSizes, Protocol};
-use raft_playground::protocols::multi_paxos::{self, Disk, Message, MultiPaxos, Timer};
+use raft_playground::protocols::multi_paxos::MultiPaxos;
 use raft_playground::raft::{self, Raft};
 use raft_playground::scenario::{Scenario, shipped};
-use raft_playground::sim::Cluster;
 use raft_playground::types::{Span, Time};
 
 use crate::common::clusters::{apply_all, cluster, play, protocols, run_with_faults, scenario, script, start};

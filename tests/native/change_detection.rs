@@ -3,11 +3,12 @@
 
 #![cfg(feature = "bugs")]
 
-use raft_playground::check::InvariantChecker;
+use raft_playground::internals::check::InvariantChecker;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::{Cluster, Setup};
 use raft_playground::protocol::{FromSizes, NO_BUG, Protocol};
 use raft_playground::protocols::multi_paxos::MultiPaxos;
 use raft_playground::raft::Raft;
-use raft_playground::sim::{Cluster, Setup};
 use raft_playground::types::{Span, Time};
 
 use crate::common::clusters::run_with_faults;

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::WINDOW;
 use raft_playground::playground::Playground;
-use raft_playground::playground::view::WINDOW;
 use raft_playground::protocol::view::Slot;
 use raft_playground::types::{NodeId, Time};
 

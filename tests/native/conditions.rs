@@ -1,9 +1,11 @@
 //! Conditions: what "committed" means, `not`, and comparisons.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::{Ask, Condition};
 use raft_playground::playground::Playground;
 use raft_playground::playground::view::View;
 use raft_playground::protocol::view::Slot;
-use raft_playground::scenario::{Ask, Condition, Scenario};
+use raft_playground::scenario::Scenario;
 
 use crate::common::clusters::{apply_all, cluster, play, play_script, scenario, script};
 

@@ -6,9 +6,10 @@ use std::ops::Range;
 use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 
-use raft_playground::playground::{invariants, protocols};
+use raft_playground::internals::playground::{invariants, protocols};
+use raft_playground::internals::raft::OPTIONS;
 use raft_playground::protocol::view::Kind;
-use raft_playground::raft::{Config, OPTIONS};
+use raft_playground::raft::Config;
 
 /// The cells of a row.
 type Row = Vec<String>;
@@ -80,6 +81,7 @@ fn values(kind: Kind) -> String {
         Kind::Share => "percentage".to_string(),
         Kind::Word(words) => codes(words),
         Kind::Text => "text".to_string(),
+        _ => panic!("name the values of {kind:?} here"),
     }
 }
 
@@ -110,7 +112,7 @@ fn the_documented_guarantees_are_the_invariants_of_each_protocol() {
 
 #[cfg(feature = "bugs")]
 mod bugs {
-    use raft_playground::playground::{bugs, protocols};
+    use raft_playground::internals::playground::{bugs, protocols};
     use raft_playground::protocol::Bug;
 
     use super::{check_generated, code};

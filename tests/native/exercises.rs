@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use raft_playground::exercise::solver::{check, check_any_kind, check_kind, check_later};
-use raft_playground::exercise::{
+use raft_playground::internals::exercise::solver::{check, check_any_kind, check_kind, check_later};
+use raft_playground::internals::exercise::{
     AnyKind, Exercise, ExerciseKind, ExerciseNode, ExerciseQuestion, coexist, commit_index, legal_log, safe_to_apply,
     who_can_win,
 };

@@ -2,13 +2,14 @@
 //!
 //! Each test runs a few seeds. `raft-playground swarm --plain --seeds 1..1001` runs more.
 
-use raft_playground::drive::fault_run::{self, Passed};
+use raft_playground::internals::drive::fault_run::{self, Passed};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::search::SwarmConfig;
+use raft_playground::internals::sim::Setup;
 use raft_playground::protocol::{FromSizes, Protocol};
 use raft_playground::protocols::multi_paxos::MultiPaxos;
 use raft_playground::protocols::single_server::SingleServer;
 use raft_playground::raft::Raft;
-use raft_playground::search::SwarmConfig;
-use raft_playground::sim::Setup;
 use raft_playground::types::Span;
 
 use crate::common::settings::settings;

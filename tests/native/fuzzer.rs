@@ -1,6 +1,6 @@
 //! The fuzzer of the page: it runs seeds and explores schedules in slices, and shrinks the first failure.
 
-use raft_playground::search::{Fuzzer, SwarmConfig};
+use raft_playground::internals::search::{Fuzzer, SwarmConfig};
 use raft_playground::types::Span;
 
 use crate::common::clusters::{play, scenario};

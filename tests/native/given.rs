@@ -1,10 +1,11 @@
 //! Runs that start from a given state, and the warnings about states that Raft cannot reach.
 
-use raft_playground::check::InvariantChecker;
+use raft_playground::internals::check::InvariantChecker;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::{Cluster, Setup};
 use raft_playground::kv::Command;
 use raft_playground::raft::{Config, Entry, Members, Raft};
 use raft_playground::scenario::Scenario;
-use raft_playground::sim::{Cluster, Setup};
 use raft_playground::types::{LogIndex, NodeId, Span, Time};
 
 use crate::common::cli::{empty_folder, run, stderr, write_file};

@@ -2,7 +2,9 @@
 //!
 //! `scenarios.rs` plays all shipped scenarios. That fails if a solution does not reach its goal.
 
-use raft_playground::scenario::{GoalCard, Run, Scenario, SeekTarget, shipped};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::{GoalCard, SeekTarget};
+use raft_playground::scenario::{Run, Scenario, shipped};
 
 use crate::common::clusters::{open_run, scenario, script, seek, shipped_scenario, start};
 

@@ -46,13 +46,14 @@ const PROTOCOLS: &[&str] = &["raft", "protocols", "protocols::multi_paxos", "pro
 const ADDON_LOGIC: &[&str] = &["addons::room", "addons::server", "addons::tester", "addons::history"];
 
 /// The only modules that may use the protocols. All other code works with any protocol.
-const PROTOCOL_USERS: [&str; 6] = [
+const PROTOCOL_USERS: [&str; 7] = [
     "playground::registry",
     "playground::tla_trace",
     "exercise::raft_node",
     "addons::room::decisions",
     "addons::server",
     "bench",
+    "internals",
 ];
 
 /// So many layers, up to `sim`, must behave in the same way on every platform.

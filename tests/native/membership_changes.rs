@@ -2,10 +2,10 @@
 //!
 //! `SEEDS=2000 cargo test --release --test native membership_changes::` tries more seeds.
 
+use raft_playground::internals::rng::{Purpose, Rng};
 use raft_playground::playground::Playground;
 use raft_playground::protocol::{AdminCommand, Protocol};
 use raft_playground::raft::{Config, Raft};
-use raft_playground::rng::{Purpose, Rng};
 use raft_playground::types::{NodeId, NodeSet};
 
 use crate::common::clusters::{advance, cluster, play, play_script, scenario};

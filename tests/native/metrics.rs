@@ -1,6 +1,7 @@
 //! The metrics of a run: compared with numbers counted by hand, with what the view shows, and at every moment of a run.
 
-use raft_playground::metrics::{Metrics, Totals};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::metrics::{Metrics, Totals};
 use raft_playground::types::{NodeId, Span, Time};
 
 use crate::common::clusters::{advance, apply_all, cluster, cluster_after, protocols};

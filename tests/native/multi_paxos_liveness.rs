@@ -1,8 +1,8 @@
 //! How Multi-Paxos makes progress when messages are lost, a majority does not answer, or two leaders compete.
 
+use raft_playground::internals::protocols::multi_paxos::{Config, Disk, Message, SlotId, Timer};
 use raft_playground::kv::{Command, KvError, Request};
 use raft_playground::protocol::{Answer, Effect};
-use raft_playground::protocols::multi_paxos::{Config, Disk, Message, SlotId, Timer};
 use raft_playground::types::{ClientId, Span};
 
 use crate::common::clusters::{scenario, start};

@@ -1,8 +1,8 @@
 //! The rules of Multi-Paxos for each kind of process.
 
+use raft_playground::internals::protocols::multi_paxos::{Disk, Message, SlotId, Timer, Write};
 use raft_playground::kv::{Command, Request};
 use raft_playground::protocol::{Answer, Durable, Effect};
-use raft_playground::protocols::multi_paxos::{Disk, Message, SlotId, Timer, Write};
 use raft_playground::types::{ClientId, NodeId};
 
 use crate::common::paxos::{

@@ -1,5 +1,6 @@
 //! What operators do to a cluster: they wipe, back up and restore disks, and set options of single nodes.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::scenario::Scenario;
 use raft_playground::types::Span;

@@ -1,6 +1,8 @@
 //! Options that change while a cluster runs, and what the page shows about them.
 
-use raft_playground::playground::{Playground, Submission};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::Submission;
+use raft_playground::playground::Playground;
 use raft_playground::types::Span;
 
 use crate::common::clusters::{apply_all, cluster, cluster_after};
@@ -40,14 +42,12 @@ fn a_preset_changes_all_its_options_in_one_step_that_can_be_undone() {
 
 #[test]
 fn only_a_get_can_choose_how_it_is_answered() {
-    let mut cluster = cluster_after("", 1_000);
     let get = Submission { client: "c1", op: "get", key: "a", value: None, to: None, by: Some("index") };
-    cluster.submit(&get).expect("a valid request");
-    assert_eq!(cluster.script().last().expect("a step").step.to_string(), "get c1 a by index");
-    let refused = cluster.submit(&Submission { op: "delete", ..get }).expect_err("not a get");
-    assert_eq!(refused.0, "`by` applies only to a get, not to a delete");
-    let refused = cluster.submit(&Submission { by: Some("magic"), ..get }).expect_err("no such way to read");
-    assert_eq!(refused.0, "`magic` is not a way of reading: expected log, index, lease, follower, local");
+    assert_eq!(get.step().expect("a valid request").to_string(), "get c1 a by index");
+    let refused = Submission { op: "delete", ..get }.step().expect_err("not a get");
+    assert_eq!(refused, "`by` applies only to a get, not to a delete");
+    let refused = Submission { by: Some("magic"), ..get }.step().expect_err("no such way to read");
+    assert_eq!(refused, "`magic` is not a way of reading: expected log, index, lease, follower, local");
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! The setting `overwrite`: a store in which every put succeeds, and the checks that judge its answers.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::search::SwarmConfig;
 use raft_playground::playground::open;
-use raft_playground::search::SwarmConfig;
 use raft_playground::types::Span;
 
 use crate::common::cli::{

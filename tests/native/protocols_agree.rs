@@ -1,7 +1,9 @@
 //! All protocols give the same answers to the same requests: those of a plain key-value store.
 
-use raft_playground::kv::{Command, Store, outcome_text};
-use raft_playground::sim::LastAnswer;
+use raft_playground::internals::kv::outcome_text;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::LastAnswer;
+use raft_playground::kv::{Command, Store};
 use raft_playground::types::Span;
 
 use crate::common::clusters::{apply_all, cluster, protocols};

@@ -1,6 +1,8 @@
 //! The questions of the shipped stories: each has a right answer, which comes from the run itself.
 
-use raft_playground::scenario::{Ask, GradedQuestion, Scenario, SeekTarget, shipped};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::{Ask, GradedQuestion, SeekTarget};
+use raft_playground::scenario::{Scenario, shipped};
 
 use crate::common::clusters::{play_script, scenario, seek, shipped_scenario, start};
 

@@ -1,6 +1,7 @@
 //! Whole Raft clusters, played by scenario scripts: elections, split votes, crashes and partitions, then faulty networks,
 //! disks and clocks. The invariants are checked after every step.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::playground::view::NodeCard;
 

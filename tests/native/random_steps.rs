@@ -5,15 +5,16 @@ use std::fmt::{Debug, Display};
 use std::str::FromStr;
 
 use proptest::prelude::*;
-use raft_playground::check::NO_PANIC;
+use raft_playground::internals::check::NO_PANIC;
+use raft_playground::internals::raft::OPTIONS;
+use raft_playground::internals::sim::{DiskOp, Step};
 use raft_playground::kv::Read;
 use raft_playground::playground::Playground;
 use raft_playground::playground::view::View;
 use raft_playground::protocol::AdminCommand;
-use raft_playground::raft::OPTIONS;
 use raft_playground::rng::Ratio;
 use raft_playground::scenario::Scenario;
-use raft_playground::sim::{DiskOp, Drift, Step};
+use raft_playground::sim::Drift;
 use raft_playground::types::{ClientId, MessageId, NodeId, Process, Span, Spread, Time};
 
 use crate::common::any_step::{TIMERS, any_step};

@@ -2,7 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use raft_playground::scenario::{ReplayCheck, Run, Scenario};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::ReplayCheck;
+use raft_playground::internals::scenario::SeekTarget;
+use raft_playground::scenario::{Run, Scenario};
 use serde_json::Value;
 
 use crate::common::cli::{empty_folder, path_text, run, stderr, stdout};
@@ -117,7 +120,7 @@ fn a_stored_branch_gets_the_rules_of_the_run_that_it_joins() {
             run.import_run(branch, "other").expect("a branch of this run");
             let imported = run.cluster().branches().pop().expect("the new branch");
             run.cluster_mut().switch(imported.id).expect("the new branch");
-            run.seek_time(imported.end).expect("its end");
+            run.seek_to(SeekTarget::Time(imported.end)).expect("its end");
             assert_eq!(&hash(&run), expected("branch-other.toml"), "{folder:?} as format {format}");
         }
     }

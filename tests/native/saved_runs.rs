@@ -1,8 +1,8 @@
 //! Scenarios in the page: a user plays them, goes back, makes changes, saves and opens them again.
 
-use raft_playground::scenario::{
-    Line, ReplayCheck, Run, Scenario, ScriptAction, ScriptPosition, SeekTarget, StepOutcome, shipped,
-};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::{Line, ReplayCheck, ScriptAction, ScriptPosition, SeekTarget, StepOutcome};
+use raft_playground::scenario::{Run, Scenario, shipped};
 use raft_playground::types::{Span, Time};
 
 use crate::common::clusters::{fixed_scenario, open_run, play, scenario, seek, start};

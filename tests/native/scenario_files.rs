@@ -2,8 +2,9 @@
 //! the same scenario.
 
 use proptest::prelude::*;
-use raft_playground::playground;
-use raft_playground::scenario::{Line, Scenario, Validator, shipped};
+use raft_playground::internals::playground;
+use raft_playground::internals::scenario::{Line, Validator};
+use raft_playground::scenario::{Scenario, shipped};
 
 use crate::common::cli::output_of;
 use crate::common::clusters::{current_format, scenario};

@@ -7,7 +7,8 @@
 use std::fs;
 use std::path::Path;
 
-use raft_playground::scenario::{Condition, ScriptAction, shipped, themes};
+use raft_playground::internals::scenario::{Condition, ScriptAction, themes};
+use raft_playground::scenario::shipped;
 use toml::de::DeTable;
 
 use crate::common::cli::{assert_contains, output_of};

@@ -1,5 +1,6 @@
 //! Steps and scripts can say `leader` or `follower` instead of the name of a node.
 
+use raft_playground::internals::methods::*;
 use raft_playground::scenario::{Run, Scenario};
 use raft_playground::sim::Refused;
 use raft_playground::types::Span;

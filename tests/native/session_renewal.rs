@@ -1,5 +1,6 @@
 //! A client that keeps retrying is not idle, so its session stays open (dissertation, §6.3).
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 
 use crate::common::clusters::{cluster, play_script};

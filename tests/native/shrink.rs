@@ -1,10 +1,12 @@
 //! Shrinking reduces a run that breaks an invariant to a few lines. Every line that is left is needed.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::{Condition, ScriptAction};
+use raft_playground::internals::search::{FailingRun, Shrinker, SwarmConfig};
+use raft_playground::internals::sim::faults;
 use raft_playground::playground::open;
 use raft_playground::raft::Raft;
-use raft_playground::scenario::{Condition, Failure, Scenario, ScriptAction, shipped};
-use raft_playground::search::{FailingRun, Shrinker, SwarmConfig};
-use raft_playground::sim::faults;
+use raft_playground::scenario::{Failure, Scenario, shipped};
 use raft_playground::types::{Span, Time};
 
 use crate::common::clusters::{play, scenario, start};

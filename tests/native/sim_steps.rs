@@ -1,8 +1,9 @@
 //! What each step does to nodes, links and messages, and the order of events that are due at the same time.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::{Cluster, Flight, LossReason, SimEvent, StepEvent, schedule};
 use raft_playground::protocol::Protocol;
 use raft_playground::raft::Raft;
-use raft_playground::sim::{Cluster, Flight, LossReason, SimEvent, StepEvent, schedule};
 use raft_playground::types::{MessageId, NodeId, Process, Span, Time};
 
 use crate::common::clusters::parse_step;

@@ -3,12 +3,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_playground::kv::{Command, Store, outcome_text};
+use raft_playground::internals::kv::outcome_text;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::{Cluster, Setup, Step, schedule};
+use raft_playground::kv::{Command, Store};
 use raft_playground::protocol::Protocol;
 use raft_playground::protocols::multi_paxos::MultiPaxos;
 use raft_playground::protocols::single_server::SingleServer;
 use raft_playground::raft::Raft;
-use raft_playground::sim::{Cluster, Setup, Step, schedule};
 use raft_playground::types::{MessageId, NodeId, Span, Time};
 
 use crate::common::clusters::{apply_all, cluster, cluster_after, parse_step, protocols};

@@ -1,6 +1,7 @@
 //! A follower that needs a snapshot returns to replication while clients keep writing, because the leader keeps the
 //! entries after that snapshot.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::types::Time;
 

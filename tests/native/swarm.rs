@@ -1,8 +1,9 @@
 //! Swarms: one cluster per seed, with random settings and random faults.
 
-use raft_playground::drive::fault_run::Failed;
+use raft_playground::internals::drive::fault_run::Failed;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::search::{FailedSeed, SwarmConfig};
 use raft_playground::playground::settings::Settings;
-use raft_playground::search::{FailedSeed, SwarmConfig};
 use raft_playground::types::Span;
 
 use crate::common::clusters::{play, protocols, scenario};

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::search::SwarmConfig;
+use raft_playground::internals::sim::Step;
 use raft_playground::playground::{Playground, open};
 use raft_playground::protocol::Protocol;
 use raft_playground::raft::{Config, Raft};
-use raft_playground::search::SwarmConfig;
-use raft_playground::sim::Step;
 use raft_playground::types::Span;
 
 use crate::common::settings::settings;

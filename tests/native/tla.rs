@@ -4,11 +4,13 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::tla_trace::TlaTrace;
+use raft_playground::internals::sim::{Cluster, Payload, Step, faults, schedule};
 use raft_playground::playground::Playground;
-use raft_playground::playground::tla_trace::TlaTrace;
 use raft_playground::raft::Raft;
 use raft_playground::scenario::{Scenario, shipped};
-use raft_playground::sim::{Cluster, Payload, Refused, Step, faults, schedule};
+use raft_playground::sim::Refused;
 use raft_playground::types::{MessageId, NodeId, Span, Time};
 use serde_json::{Value, json};
 

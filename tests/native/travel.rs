@@ -2,8 +2,10 @@
 //! lost.
 
 use proptest::prelude::*;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::timeline::Strip;
+use raft_playground::internals::scenario::SeekTarget;
 use raft_playground::playground::Playground;
-use raft_playground::playground::timeline::Strip;
 use raft_playground::playground::view::View;
 use raft_playground::scenario::Scenario;
 use raft_playground::types::{Span, Time};
@@ -33,10 +35,10 @@ fn a_run_can_go_from_any_event_to_any_other() {
             assert_same_view(&view_of_moment(&run), &views[index], &format!("{protocol}, event {index}"));
         }
         for index in (0..299).rev() {
-            assert!(run.step_back().expect("time travel"));
+            run.seek(run.steps() - 1).expect("time travel");
             assert_same_view(&view_of_moment(&run), &views[index], protocol);
         }
-        assert!(!run.step_back().expect("time travel"), "this is the start");
+        assert_eq!(run.steps(), 0, "this is the start");
     }
 }
 
@@ -63,20 +65,19 @@ fn a_long_run_can_go_to_any_moment() {
 #[test]
 fn a_run_can_go_to_the_next_and_the_previous_key_event() {
     let mut run = start(&Scenario { settings: settings("seed=9"), ..Scenario::default() });
-    assert!(run.seek_next_key_event().expect("time advances"), "a node is elected");
+    assert!(run.seek_to(SeekTarget::NextKeyEvent).expect("time advances"), "a node is elected");
     let strip = run.cluster().strip(100);
     assert_eq!((strip.key_events.len(), run.cluster().steps()), (1, strip.key_events[0].steps));
     let election = run.cluster().exact_moment();
     run.cluster_mut().apply("crash n1").expect("a valid step");
-    assert!(run.seek_next_key_event().expect("time advances"));
+    assert!(run.seek_to(SeekTarget::NextKeyEvent).expect("time advances"));
     let marks = run.cluster().strip(1_000_000).key_events.len();
     assert!(marks >= 3, "only {marks} key events");
     while run.cluster().exact_moment() != election {
-        assert!(run.seek_previous_key_event().expect("time travel"));
+        assert!(run.seek_to(SeekTarget::PreviousKeyEvent).expect("time travel"));
     }
-    assert!(run.seek_previous_key_event().expect("time travel"), "it goes to the start");
-    assert_eq!(run.cluster().steps(), 0);
-    assert!(!run.seek_previous_key_event().expect("time travel"));
+    run.seek_to(SeekTarget::PreviousKeyEvent).expect("time travel");
+    assert_eq!(run.cluster().steps(), 0, "it goes to the start");
 }
 
 #[test]
@@ -276,7 +277,7 @@ fn act(run: &mut Playground, action: &UserAction) {
     match action {
         UserAction::Advance(micros) => drop(run.advance(Span(*micros))),
         UserAction::Events(count) => (0..*count).for_each(|_| drop(run.step())),
-        UserAction::StepBack => drop(run.step_back()),
+        UserAction::StepBack => drop(run.seek(run.steps().saturating_sub(1))),
         UserAction::Seek(steps) => drop(run.seek((*steps).min(end_steps))),
         UserAction::SeekTime(at) => drop(run.seek_time(Time(*at).min(end))),
         UserAction::Apply(index) => drop(run.apply(STEPS[*index])),

@@ -1,6 +1,7 @@
 //! Following the advice of an error gives the script that its author meant.
 
-use raft_playground::scenario::{Line, Scenario};
+use raft_playground::internals::scenario::Line;
+use raft_playground::scenario::Scenario;
 
 use crate::common::cli::assert_contains;
 

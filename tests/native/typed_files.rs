@@ -3,8 +3,10 @@
 //! Each row of `typed-files.json` changes the clean file: `replace` has pairs of texts, `repeat` stands for `@`, and
 //! `text` replaces everything. The result is that of the clean file, unless the row `differs`, `fails`, or has an `error`.
 
+use raft_playground::internals::playground::card;
+use raft_playground::internals::scenario::Line;
 use raft_playground::playground::{self, settings::Settings};
-use raft_playground::scenario::{Line, Scenario};
+use raft_playground::scenario::Scenario;
 use serde_json::Value;
 
 use crate::common::cli::{
@@ -54,7 +56,7 @@ fn a_file_gives_the_result_of_the_clean_one_or_a_message_with_its_line() {
 
 #[test]
 fn respelling_leaves_keys_values_and_sentences_alone() {
-    let card = playground::card("raft").unwrap();
+    let card = card("raft").unwrap();
     for (typed, clean) in [
         ("Put C1 S1 #1 To S2 # why", "put c1 S1 #1 to n2"),
         ("Put c1 tag #1", "put c1 tag #1"),

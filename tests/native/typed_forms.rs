@@ -1,5 +1,6 @@
 //! A time, a request or a switch is read in the forms in which the page shows it, wherever it is typed.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::{self, settings::Settings};
 use raft_playground::scenario::Scenario;
 

@@ -1,10 +1,10 @@
 //! Violations are noticed by the invariant checker, the timeline and fault runs. The toy protocol breaks its own
 //! invariants, because a correct protocol would also pass if nothing was checked.
 
-use raft_playground::drive::fault_run::{self, Failed};
-use raft_playground::playground::timeline::{ObservedRun, Timeline};
+use raft_playground::internals::drive::fault_run::{self, Failed};
+use raft_playground::internals::playground::timeline::{ObservedRun, Timeline};
+use raft_playground::internals::sim::{ClientRules, Setup};
 use raft_playground::protocol::view::Landmark;
-use raft_playground::sim::{ClientRules, Setup};
 use raft_playground::types::{ClientId, Span, Time};
 
 use crate::common::toy::{CORRECT, Config, Toy, setup};

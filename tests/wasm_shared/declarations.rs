@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use js_sys::Array;
-use raft_playground::wasm::{
+use raft_playground::internals::wasm::{
     Explorer, Fuzzer, TestRun, check_linearizability, exercise, explore_options, prepare_lecture, read_outline,
 };
 use wasm_bindgen::{JsCast, JsValue};
@@ -195,10 +195,10 @@ fn everything_that_crosses_to_javascript_is_as_declared() {
 }
 
 fn check_protocols(declarations: &mut Declarations) {
-    let cards = raft_playground::wasm::protocols().unwrap_or_else(|_| panic!("protocols() failed"));
+    let cards = raft_playground::internals::wasm::protocols().unwrap_or_else(|_| panic!("protocols() failed"));
     declarations.check(&cards.into(), "Array<ProtocolCard>", "protocols()");
     for protocol in ["raft", "multi_paxos"] {
-        let bugs = raft_playground::wasm::bugs(protocol).unwrap_or_else(|_| panic!("bugs() failed"));
+        let bugs = raft_playground::internals::wasm::bugs(protocol).unwrap_or_else(|_| panic!("bugs() failed"));
         declarations.check(&bugs.into(), "Array<Bug>", "bugs()");
         let options = explore_options(protocol).unwrap_or_else(|_| panic!("explore_options() failed"));
         declarations.check(&options.into(), "ExploreOptions", "explore_options()");

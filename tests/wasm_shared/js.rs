@@ -1,7 +1,7 @@
 //! Uses the class `Playground` as the page does: all calls go through JavaScript.
 
 use js_sys::{Array, Error, Function, Object, Reflect};
-use raft_playground::wasm::Playground;
+use raft_playground::internals::wasm::Playground;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// A value, or the message of the `Error` that was thrown.

@@ -25,8 +25,7 @@
 //!
 //! `check::linearizability` has three searches. `online.rs` follows a live run answer by answer, and plays no part
 //! here. `general/` takes any model, and is compared with brute force. `search.rs` knows only the playground's two
-//! stores; released programs rely on its steps, and on conflicts that are never local. `store.rs` lets the last two
-//! take turns.
+//! stores, and its conflicts are never local. `store.rs` lets the last two take turns.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -99,7 +98,8 @@ use texts::Ambiguity;
 /// The default limit of the search for one key.
 pub const STEPS: u64 = Limit::DEFAULT_STEPS;
 /// The most that a file may have. All of it stays in memory, for the words of the report.
-pub const MAX_MEGABYTES: u64 = 512;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) const MAX_MEGABYTES: u64 = 512;
 /// A file of very short requests would need many times its own size in memory.
 const MAX_REQUESTS: usize = 2_000_000;
 

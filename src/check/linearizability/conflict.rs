@@ -21,7 +21,6 @@ pub(super) struct ReducedConflict {
     /// The places of the requests, in the order of their calls.
     pub(super) requests: Vec<usize>,
     /// Whether the limit sufficed to show that each of them is needed.
-    #[cfg_attr(not(feature = "histories"), allow(dead_code, reason = "only `store.rs` reports it"))]
     pub(super) is_minimal: bool,
 }
 

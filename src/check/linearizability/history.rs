@@ -27,6 +27,7 @@ pub struct Request {
 
 /// An operation on a key.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum Op {
     /// Sets the value. The default store refuses this if the key has one.
     Put(Text),
@@ -38,6 +39,7 @@ pub enum Op {
 
 /// The answer to a request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum Answer {
     /// A put or a delete succeeded.
     Done,

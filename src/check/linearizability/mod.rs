@@ -9,9 +9,9 @@
 //!
 //! - [`judge_by_model`] and [`find_conflict`] take any [`Model`]: [`Register`], [`Kv`], [`Create`], or your own.
 //! - [`check_history`] knows only the default store of the playground, which refuses a put of a key that has a value,
-//!   and [`check_overwriting_history`] only the one in which every put succeeds. This search stays beside the other
-//!   because released programs rely on its count of steps, and on conflicts that are never local. The command
-//!   `check` lets the two take turns on these stores, so its verdict comes from the faster.
+//!   and [`check_overwriting_history`] only the one in which every put succeeds. This search counts its steps
+//!   differently, and its conflicts are never local. The command `check` lets the two take turns on these stores, so
+//!   its verdict comes from the faster.
 //!
 //! Both need a finished history. A third checker, `online.rs`, follows a run answer by answer.
 //!
@@ -56,13 +56,10 @@ pub(crate) use general::{KeyStatus, Verdicts};
 pub use history::{Answer, History, Op, Request};
 #[cfg(feature = "histories")]
 pub(crate) use limit::{Limit, Resource};
-#[doc(hidden)]
-pub use model::{After, Before};
 pub use model::{Model, Operation};
 pub use models::{Action, Create, Kv, Outcome, Register};
 pub(super) use online::MAX_STATES;
-#[doc(hidden)]
-pub use online::OnlineChecker;
+pub(crate) use online::OnlineChecker;
 #[cfg(feature = "histories")]
 pub(crate) use store::Store;
 #[cfg(feature = "histories")]
@@ -74,6 +71,7 @@ use search::{SearchResult, search};
 
 /// The result for a whole history. Requests are given by their places in the history.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Verdict {
     /// One server could have given all answers.
     Linearizable {
@@ -99,8 +97,7 @@ pub enum Verdict {
 
 /// The result for one key; the details are those of [`Verdict`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[doc(hidden)]
-pub enum KeyVerdict {
+pub(crate) enum KeyVerdict {
     /// An order of the requests that explains all answers.
     Linearizable(Vec<usize>),
     /// A minimal conflict.
@@ -134,15 +131,6 @@ pub(crate) fn check_in_store(history: &History, overwrites: bool, max_steps: u64
         }
     }
     Verdict::Linearizable { orders }
-}
-
-/// Checks every key of a history. `max_steps` limits the search for each key.
-#[doc(hidden)]
-pub fn check_each_key(history: &History, max_steps: u64) -> Vec<(Text, KeyVerdict)> {
-    places_by_key(history)
-        .into_iter()
-        .map(|(key, places)| (key, check_key(history, false, &places, max_steps)))
-        .collect()
 }
 
 /// The keys, sorted, each with the places of its requests.

@@ -57,13 +57,13 @@ pub trait Model {
         (Before::Ask, if self.changes_nothing(op, answer) { After::Same } else { After::Ask })
     }
 
-    /// False only if no sequence of requests with [`After::Ask`], also no empty one, leads from `state` to `goal`.
+    /// False only if no sequence of requests with `After::Ask`, also no empty one, leads from `state` to `goal`.
     #[doc(hidden)]
     fn may_become(&self, _state: &Self::State, _goal: &Self::State) -> bool {
         true
     }
 
-    /// The states from which some of these requests with [`After::Ask`], or none, may lead to `goal`.
+    /// The states from which some of these requests with `After::Ask`, or none, may lead to `goal`.
     #[doc(hidden)]
     fn origins(&self, goal: &Self::State, _ops: &[&Self::Op]) -> Vec<Self::State> {
         vec![goal.clone()]

@@ -69,7 +69,7 @@ impl Unexplored {
 
 /// Checks the answers about one key one by one.
 #[derive(Clone, Debug)]
-pub struct OnlineChecker {
+pub(crate) struct OnlineChecker {
     pending: Vec<Pending>,
     /// Every state that explains the answers so far. Empty once the checker has given up.
     states: Vec<State>,
@@ -89,18 +89,18 @@ impl OnlineChecker {
     }
 
     /// Adds the call of a request. Ids must be unique.
-    pub fn add_request(&mut self, id: u64, op: Op) {
+    pub(crate) fn add_request(&mut self, id: u64, op: Op) {
         self.pending.push(Pending { id, op, given_up: false });
     }
 
     /// Hashes the pending requests and the possible states. The order of the states has no meaning.
-    pub fn fold(&self, hasher: &mut StableHasher) {
+    pub(crate) fn fold(&self, hasher: &mut StableHasher) {
         hasher.fold(StableHasher::of(&self.pending));
         hasher.fold(self.states.iter().map(StableHasher::of).fold(0, u64::wrapping_add));
     }
 
     /// Records that the outcome of a request stays unknown.
-    pub fn give_up(&mut self, id: u64) {
+    pub(crate) fn give_up(&mut self, id: u64) {
         let Some(place) = self.pending.iter().position(|pending| pending.id == id) else { return };
         // If the request changed nothing in a state, it need not be remembered there.
         for state in &mut self.states {
@@ -122,12 +122,12 @@ impl OnlineChecker {
     }
 
     /// Whether the checker accepts answers without checking them: since there were too many states, or a wrong answer.
-    pub fn has_given_up(&self) -> bool {
+    pub(crate) fn has_given_up(&self) -> bool {
         self.states.is_empty()
     }
 
     /// Checks an answer. Returns false if no order of the requests explains all answers so far.
-    pub fn check_answer(&mut self, id: u64, answer: &Answer) -> bool {
+    pub(crate) fn check_answer(&mut self, id: u64, answer: &Answer) -> bool {
         let Some(place) = self.pending.iter().position(|pending| pending.id == id) else { return true };
         let op = self.pending.remove(place).op;
         if self.has_given_up() {

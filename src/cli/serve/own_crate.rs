@@ -16,7 +16,7 @@ use crate::host::site::Files;
 use crate::sim::Refused;
 
 const TARGET: &str = "wasm32-unknown-unknown";
-/// The script of the workers' package.
+/// The script of the workers' package, which is the same here.
 const SAME_PACKAGE: &str = "export * from './raft.js';\nexport { default } from './raft.js';\n";
 
 /// Builds the crate in this folder, and again after each change.

@@ -14,20 +14,6 @@
 //!
 //! Breadth-first search finds the shortest violation. Depth-first search needs less memory. Random walks reach deeper
 //! states than a complete search, but prove nothing.
-//!
-//! ```
-//! use raft_playground::check::InvariantChecker;
-//! use raft_playground::drive::explore::{Bounds, Explorer, Search, Status};
-//! use raft_playground::raft::{Config, Raft};
-//! use raft_playground::sim::{Cluster, Setup};
-//!
-//! let cluster = Cluster::<Raft>::new(Setup::new(1, Config::new(3)));
-//! let bounds = Bounds { epochs: 1, requests: 1, ..Bounds::default() };
-//! let mut explorer = Explorer::new(cluster, InvariantChecker::default(), bounds, Search::Breadth)?;
-//! while explorer.advance(10_000) == Status::Running {}
-//! assert_eq!(explorer.status(), Status::Exhausted);
-//! # Ok::<(), String>(())
-//! ```
 
 mod bounds;
 mod expander;
@@ -81,7 +67,7 @@ pub enum Status {
     Running,
     /// All states within the bounds were explored, and no invariant is broken.
     Exhausted,
-    /// An invariant is broken, see [`Explorer::found`].
+    /// An invariant is broken, see `Explorer::found`.
     Found,
     /// The limit of states was reached.
     Full,
@@ -89,7 +75,7 @@ pub enum Status {
 
 impl Status {
     /// The name of the status in data for programs.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Status::Running => "running",
             Status::Exhausted => "exhausted",
@@ -116,7 +102,7 @@ pub struct ExploreProgress {
 
 /// A schedule that breaks an invariant.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ErrorTrace {
+pub(crate) struct ErrorTrace {
     /// The broken invariant.
     pub violation: Violation,
     /// The steps from the first state of the exploration. The last one breaks the invariant.
@@ -139,7 +125,7 @@ impl<P: Explorable> Worker<P> {
 }
 
 /// An exploration, which can advance in slices.
-pub struct Explorer<P: Explorable> {
+pub(crate) struct Explorer<P: Explorable> {
     space: SearchSpace,
     search: Search,
     root: State<P>,
@@ -175,7 +161,7 @@ impl<P: Explorable> Explorer<P> {
     /// # Errors
     ///
     /// One sentence if the model checker does not support this state or these bounds.
-    pub fn new(
+    pub(crate) fn new(
         mut cluster: Cluster<P>,
         mut checker: InvariantChecker<P>,
         bounds: Bounds,
@@ -223,7 +209,7 @@ impl<P: Explorable> Explorer<P> {
     }
 
     /// Continues until at least this many more moves were tried, or the exploration is over.
-    pub fn advance(&mut self, moves: u64) -> Status {
+    pub(crate) fn advance(&mut self, moves: u64) -> Status {
         self.repeat(moves, |explorer| match explorer.search {
             Search::Random(seed) => explorer.walk(seed),
             Search::Breadth | Search::Depth => explorer.expand_next(),
@@ -242,7 +228,7 @@ impl<P: Explorable> Explorer<P> {
     }
 
     /// Changes the limit of states. An exploration that had reached its limit can continue.
-    pub fn set_max_states(&mut self, states: u32) {
+    pub(crate) fn set_max_states(&mut self, states: u32) {
         self.space.bounds.states = states;
         if self.status == Status::Full && self.frontier.fingerprints.len() < states as usize {
             self.status = Status::Running;
@@ -250,12 +236,12 @@ impl<P: Explorable> Explorer<P> {
     }
 
     /// The status.
-    pub fn status(&self) -> Status {
+    pub(crate) fn status(&self) -> Status {
         self.status
     }
 
     /// The size so far.
-    pub fn progress(&self) -> ExploreProgress {
+    pub(crate) fn progress(&self) -> ExploreProgress {
         ExploreProgress {
             states: self.frontier.fingerprints.len() as u64,
             moves: self.frontier.moves,
@@ -277,12 +263,12 @@ impl<P: Explorable> Explorer<P> {
     }
 
     /// The schedule that breaks an invariant, if the status is [`Status::Found`].
-    pub fn found(&self) -> Option<&ErrorTrace> {
+    pub(crate) fn found(&self) -> Option<&ErrorTrace> {
         self.found.as_ref()
     }
 
     /// What the chosen checks have left out in any state so far.
-    pub fn gaps(&self) -> Vec<Gap> {
+    pub(crate) fn gaps(&self) -> Vec<Gap> {
         let mut gaps = Gaps::default();
         for worker in &self.workers {
             gaps.add_all(&worker.workspace.gaps.0);
@@ -292,7 +278,7 @@ impl<P: Explorable> Explorer<P> {
     }
 
     /// How many permutations of the node ids count as equal; 1 without symmetry.
-    pub fn renamings(&self) -> usize {
+    pub(crate) fn renamings(&self) -> usize {
         self.space.renamings.len()
     }
 

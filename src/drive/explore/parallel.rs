@@ -39,7 +39,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl<P: Explorable> Explorer<P> {
     /// Like [`Explorer::advance`], with several threads. Only [`Search::Breadth`] uses them.
-    pub fn advance_with(&mut self, moves: u64, threads: usize) -> Status {
+    pub(crate) fn advance_with(&mut self, moves: u64, threads: usize) -> Status {
         if threads < 2 || self.search != Search::Breadth {
             return self.advance(moves);
         }

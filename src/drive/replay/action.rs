@@ -63,7 +63,7 @@ pub struct NumberedAction {
 
 /// An action that was possible in a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ReplayedAction {
+pub(crate) struct ReplayedAction {
     /// The action; it names a message by its origin in this run.
     pub action: NumberedAction,
     /// The same action as a script writes it: with the kind or the number of the message.

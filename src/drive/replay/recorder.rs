@@ -1,15 +1,13 @@
 //! Records a run under the schedule as a list of actions.
 
-use crate::drive::replay::cluster::start;
 use crate::drive::replay::replayer::Replayer;
 use crate::drive::replay::{Action, MessageOrigin, NumberedAction, ReplayResult, ReplayedAction, TimedStep};
-use crate::protocol::Protocol;
-use crate::sim::{MessageOp, Setup, SimEvent, Step};
+use crate::sim::{MessageOp, SimEvent, Step};
 use crate::types::{ClientId, MessageId, Time};
 
 /// How to record a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RecordMode {
+pub(crate) enum RecordMode {
     /// Every step becomes an action, even those of the schedule. The result needs no times, no link rules and no
     /// clocks, and contains every request that a client thought of.
     Steps,
@@ -17,20 +15,9 @@ pub enum RecordMode {
     Waits,
 }
 
-/// Repeats a run under the schedule in which these steps were taken, and records it until this invariant breaks or
-/// `end` is reached.
-pub fn record<P: Protocol>(
-    setup: Setup<P>,
-    taken: &[TimedStep],
-    end: Time,
-    invariant: &str,
-    mode: RecordMode,
-) -> ReplayResult {
-    Replayer::new(&mut start(setup, invariant), invariant).record(taken, end, mode)
-}
-
 impl Replayer<'_> {
-    /// See [`record`].
+    /// Repeats a run under the schedule in which these steps were taken, and records it until the invariant breaks or
+    /// `end` is reached.
     pub(crate) fn record(self, taken: &[TimedStep], end: Time, mode: RecordMode) -> ReplayResult {
         let mut recorder = Recorder { replayer: self, count: 0 };
         // A step that is refused now was refused in the original run, too, and changed nothing.

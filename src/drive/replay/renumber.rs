@@ -7,7 +7,7 @@ use crate::types::{ClientId, MessageId, NodeId, NodeSet, Process};
 
 /// A change of ids. Actions that name a removed node or client are removed, too. A set of nodes only loses that node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Renumber {
+pub(crate) enum Renumber {
     /// Removes this node.
     WithoutNode(NodeId),
     /// Removes this client.
@@ -18,7 +18,7 @@ pub enum Renumber {
 
 impl Renumber {
     /// The new id of a node; `None` if it is removed.
-    pub fn node(self, id: NodeId) -> Option<NodeId> {
+    pub(crate) fn node(self, id: NodeId) -> Option<NodeId> {
         match self {
             Renumber::WithoutNode(removed) if id == removed => None,
             Renumber::WithoutNode(removed) if id > removed => Some(NodeId(id.0 - 1)),
@@ -130,7 +130,7 @@ impl Renumber {
     }
 
     /// The actions with their new ids.
-    pub fn actions(self, actions: &[NumberedAction]) -> Vec<NumberedAction> {
+    pub(crate) fn actions(self, actions: &[NumberedAction]) -> Vec<NumberedAction> {
         let renumbered =
             |numbered: &NumberedAction| Some(NumberedAction { action: self.action(&numbered.action)?, ..*numbered });
         actions.iter().filter_map(renumbered).collect()

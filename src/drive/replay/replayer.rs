@@ -3,10 +3,9 @@
 use std::collections::HashMap;
 
 use crate::check::{LIVENESS, PATIENCE, Violation};
-use crate::drive::replay::cluster::{ReplayedCluster, start};
+use crate::drive::replay::cluster::ReplayedCluster;
 use crate::drive::replay::{Action, MessageOrigin, NumberedAction, ReplayedAction};
-use crate::protocol::Protocol;
-use crate::sim::{Links, MAX_SETTLED_MESSAGES, Setup, SimEvent, Step};
+use crate::sim::{Links, MAX_SETTLED_MESSAGES, SimEvent, Step};
 use crate::types::{MessageId, Process, SortedMap, Time};
 
 /// Added to [`MessageOrigin::nth`] for a copy that the network made at random.
@@ -25,7 +24,7 @@ pub struct TimedStep {
 
 /// The result of replaying actions.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct ReplayResult {
+pub(crate) struct ReplayResult {
     /// The actions up to the violation, without the impossible ones.
     pub done: Vec<ReplayedAction>,
     /// The violation, if there was one.
@@ -34,26 +33,6 @@ pub struct ReplayResult {
     pub progress: bool,
     /// The number of steps, as a measure of cost.
     pub steps: u64,
-}
-
-/// Replays actions in a fresh cluster until this invariant breaks. The schedule runs where an action says so, and after
-/// the last action until `end`.
-///
-/// [`LIVENESS`] breaks if the cluster made no progress in the last [`PATIENCE`] before `end`, although the network was
-/// healed, or although some node could lead in spite of the links that stayed cut. The replay gives up after
-/// `max_steps` steps.
-///
-/// # Panics
-///
-/// If the protocol has no such invariant. The same applies to [`record`](super::record).
-pub fn play<P: Protocol>(
-    setup: Setup<P>,
-    actions: &[NumberedAction],
-    end: Time,
-    invariant: &str,
-    max_steps: u64,
-) -> ReplayResult {
-    Replayer::new(&mut start(setup, invariant), invariant).play(actions, end, max_steps)
 }
 
 /// Which action caused which message. Nothing iterates over the maps, so their order does not matter.
@@ -112,14 +91,19 @@ pub(crate) struct Replayer<'a> {
 }
 
 impl<'a> Replayer<'a> {
-    /// `cluster` comes from [`start`], with the same invariant.
+    /// `cluster` comes from [`start`](super::start), with the same invariant.
     pub(crate) fn new(cluster: &'a mut dyn ReplayedCluster, invariant: &str) -> Self {
         let mut origins = Origins::default();
         cluster.events().into_iter().for_each(|event| origins.record(event, 0));
         Replayer { cluster, checks_liveness: invariant == LIVENESS, origins, done: Vec::new(), max_steps: u64::MAX }
     }
 
-    /// See [`play`].
+    /// Replays actions until the invariant breaks. The schedule runs where an action says so, and after the last action
+    /// until `end`.
+    ///
+    /// [`LIVENESS`] breaks if the cluster made no progress in the last [`PATIENCE`] before `end`, although the network
+    /// was healed, or although some node could lead in spite of the links that stayed cut. The replay gives up after
+    /// `max_steps` steps.
     pub(crate) fn play(mut self, actions: &[NumberedAction], end: Time, max_steps: u64) -> ReplayResult {
         self.max_steps = max_steps;
         for action in actions {

@@ -23,7 +23,6 @@ pub fn check_kind(kind: ExerciseKind, count: u32) -> Result<(), String> {
 }
 
 /// As [`check_kind`].
-#[doc(hidden)]
 pub fn check_any_kind(kind: AnyKind, count: u32) -> Result<(), String> {
     match kind.variant() {
         Some(kind) => check_kind(kind, count),
@@ -51,7 +50,6 @@ pub fn check(exercise: &Exercise) -> Result<(), String> {
 }
 
 /// As [`check`], for a kind that [`ExerciseKind`] does not have.
-#[doc(hidden)]
 pub fn check_later(AnyExercise { kind, question, .. }: &AnyExercise) -> Result<(), String> {
     let is_right = match *kind {
         "safe-read" => later::may_read,

@@ -24,6 +24,7 @@ const MAX_ALL: usize = 400;
 /// One of the events that led to the moment of the question.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct ChainLink {
     /// The number of its step in the run.
     pub steps: u64,
@@ -50,6 +51,7 @@ pub struct ChainLink {
 /// The events that led to the moment of the question.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct CausalPast {
     /// The events that matter most to the subject of the answer, in order.
     pub chain: Vec<ChainLink>,

@@ -84,7 +84,8 @@
 // docs/CONTRIBUTING/testing.md has the commands that regenerate files.
 
 mod assumptions;
-mod causal_past;
+mod candidacy;
+pub(crate) mod causal_past;
 mod claim;
 mod diagnosis;
 mod experiments;
@@ -113,26 +114,22 @@ mod votes;
 mod wording;
 
 pub(crate) use assumptions::broken_assumptions;
+pub(crate) use candidacy::{Candidacy, candidacies};
+pub use causal_past::CausalPast;
 pub use causal_past::ChainLink;
 pub use claim::{Claim, Experiment};
 pub(crate) use experiments::{ExperimentCluster, Original};
 pub(crate) use question::Asked;
 pub use question::Question;
 pub(crate) use quiz::{QuizTopic, quiz_reason};
+pub(crate) use record::Record;
 pub(crate) use run::History;
+pub(crate) use source::ExplainSource;
 pub use subject::Subject;
-#[doc(hidden)]
-pub use {
-    causal_past::{CausalPast, LINKS},
-    record::Record,
-    source::{ExplainSource, Trial, TriedElection},
-};
 
 use serde::Serialize;
 
-use crate::playground::view::NodeCard;
 use crate::protocol::Reason;
-use crate::types::NodeId;
 use diagnosis::{Account, Diagnosis, Facts, first_fact};
 pub(crate) use finding::Finding;
 use finding::{Minority, Quote, Silence};
@@ -148,6 +145,7 @@ use subject::{EntryName, RequestName, Situation};
 /// The answer to a question.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct Answer {
     /// The question as a text.
     pub question: String,
@@ -174,42 +172,6 @@ pub struct Explained {
     /// The sentences, and the events that led to this moment.
     #[serde(flatten)]
     pub answer: Answer,
-}
-
-/// Whether a node would win an election now.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[doc(hidden)]
-pub struct Candidacy {
-    /// The node.
-    pub node: NodeId,
-    /// Whether it would become leader. True for the current leader.
-    pub wins: bool,
-    /// Why, the most important reason first.
-    pub reasons: Vec<Reason>,
-}
-
-/// Says for each node whether it would win an election at this moment, and why.
-#[doc(hidden)]
-pub fn candidacies(run: &dyn ExplainSource, record: &Record) -> Vec<Candidacy> {
-    let view = run.with_details(run.view(None));
-    let run = Run::new((run, record), &view, None);
-    let candidacy_of = |card: &NodeCard| {
-        let (prospect, facts) = questions::try_candidacy(&run, card);
-        let reasons = wording::claims(&run, &facts.list).iter().map(Claim::reason).collect();
-        Candidacy { node: card.id, wins: prospect != Prospect::Loses, reasons }
-    };
-    view.nodes.iter().map(candidacy_of).collect()
-}
-
-/// Answers a question about the moment at which `record` ends. Without the steps of the run, it states no guarantee.
-///
-/// # Errors
-///
-/// If the question names a node, client, request or message that does not exist.
-#[doc(hidden)]
-pub fn answer(run: &dyn ExplainSource, record: &Record, question: &Question) -> Result<Answer, String> {
-    Ok(explain((run, record), None, None, Asked::About(*question))?.answer)
 }
 
 /// Answers a question about the moment at which `record` ends.

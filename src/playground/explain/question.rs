@@ -16,6 +16,7 @@ use crate::types::{ClientId, MessageId, NodeId};
 /// # Ok::<(), String>(())
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum Question {
     /// `leader`: why does this node lead, or why does no node lead?
     Leader,
@@ -95,7 +96,7 @@ impl FromStr for Question {
     }
 }
 
-/// Any question. [`Question`] is public and cannot get further variants.
+/// Any question, including those for which [`Question`] has no variant.
 #[derive(Clone, Copy)]
 pub(crate) enum Asked {
     About(Question),

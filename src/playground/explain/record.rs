@@ -65,7 +65,7 @@ pub(super) struct Execution {
 
 /// The steps of a run from some moment on. They are referred to by their index in it.
 #[derive(Clone, Debug, Default)]
-pub struct Record {
+pub(crate) struct Record {
     pub(super) steps: Vec<StepRecord>,
     /// The nodes after the last step.
     nodes: Vec<NodeSummary>,
@@ -101,7 +101,7 @@ pub struct Record {
 
 impl Record {
     /// An empty record that starts at the present moment of a run.
-    pub fn start<P: Protocol>(run: &ObservedRun<P>) -> Record {
+    pub(crate) fn start<P: Protocol>(run: &ObservedRun<P>) -> Record {
         let cluster = run.cluster();
         Record {
             nodes: NodeId::all(cluster.count()).map(|id| NodeSummary::of(run, id)).collect(),
@@ -116,7 +116,7 @@ impl Record {
     }
 
     /// Adds the last step, which a script writes as `text`. Call it after every step.
-    pub fn record_step<P: Protocol>(&mut self, run: &ObservedRun<P>, text: String) {
+    pub(crate) fn record_step<P: Protocol>(&mut self, run: &ObservedRun<P>, text: String) {
         let cluster = run.cluster();
         let mut step = StepRecord {
             number: run.steps(),

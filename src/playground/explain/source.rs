@@ -14,7 +14,7 @@ use crate::types::{ClientId, MessageId, NodeId, NodeSet, Span, Spread};
 pub(super) const TOTAL_LOSS: Ratio = Ratio::percent(100);
 
 /// A run at the moment of the question, for any protocol.
-pub trait ExplainSource {
+pub(crate) trait ExplainSource {
     /// The terms of the protocol.
     fn words(&self) -> Vocabulary;
 
@@ -32,7 +32,6 @@ pub trait ExplainSource {
     fn view(&self, from_slot: Option<u64>) -> View;
 
     /// Adds the details to a view of this run.
-    #[doc(hidden)]
     fn with_details(&self, view: View) -> DetailedView {
         DetailedView::without_protocol(view)
     }
@@ -91,7 +90,7 @@ pub trait ExplainSource {
 }
 
 /// A copy of a run in which no time passes.
-pub trait Trial: RunState + ExplainSource {
+pub(crate) trait Trial: RunState + ExplainSource {
     /// A running node, without its log and its store.
     fn node(&self, id: NodeId) -> Option<NodeView>;
 
@@ -104,7 +103,7 @@ pub trait Trial: RunState + ExplainSource {
 
 /// How an election in a copy of the cluster went.
 #[derive(Default)]
-pub struct TriedElection {
+pub(crate) struct TriedElection {
     pub(super) wins: bool,
     /// The number of the epoch that the candidate is in.
     pub(super) epoch: u64,

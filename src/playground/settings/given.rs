@@ -1,6 +1,6 @@
 //! The parts of `given` beyond term, vote and log: `commit`, `members`, `snapshot`, and entries that change members.
 //!
-//! [`InitialDisk`] is public and cannot get fields. So each of these is stored in its `slots` as a put whose key has a
+//! [`InitialDisk`] has no fields for them. So each of these is stored in its `slots` as a put whose key has a
 //! space, which no typed key has. Protocols never see them: they get an [`InitialState`].
 
 use std::cmp::Reverse;

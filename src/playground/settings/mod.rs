@@ -66,6 +66,7 @@ impl Default for Settings {
 
 /// Why settings are not valid.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum SettingsError {
     /// No protocol has a setting with this name.
     UnknownName {
@@ -109,17 +110,15 @@ impl From<SettingsError> for Refused {
 }
 
 /// The clients, which every protocol has.
-#[doc(hidden)]
-pub const CLIENTS: ProcessKind =
+pub(crate) const CLIENTS: ProcessKind =
     ProcessKind { name: "num_clients", label: "clients", min: 1, max: MAX_CLIENTS, value: 3 };
 
 /// The setting that makes puts overwrite. If a user's protocol has an option of this name, it means only that option.
 pub(super) const OVERWRITE: &str = "overwrite";
 
-#[doc(hidden)]
 impl Settings {
     /// The names and values of the settings that the page's form shows. Options and the environment are not among them.
-    pub fn pairs(&self) -> Vec<(&'static str, String)> {
+    pub(crate) fn pairs(&self) -> Vec<(&'static str, String)> {
         let mut pairs = vec![("protocol", self.protocol.clone()), ("seed", self.seed.to_string())];
         pairs.extend(self.sizes.iter().map(|(name, size)| (*name, size.to_string())));
         if self.traffic {
@@ -137,7 +136,7 @@ impl Settings {
     }
 
     /// The number of processes of a kind, if it is set.
-    pub fn chosen(&self, name: &str) -> Option<u64> {
+    pub(crate) fn chosen(&self, name: &str) -> Option<u64> {
         self.sizes.iter().find(|(known, _)| *known == name).map(|(_, size)| *size)
     }
 
@@ -168,7 +167,7 @@ impl Settings {
     /// # Errors
     ///
     /// If a setting is out of range, or belongs to another protocol.
-    pub fn setup<P: Protocol>(&self) -> Result<Setup<P>, SettingsError>
+    pub(crate) fn setup<P: Protocol>(&self) -> Result<Setup<P>, SettingsError>
     where
         P::Config: FromSizes,
     {

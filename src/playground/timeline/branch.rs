@@ -60,12 +60,12 @@ pub struct PlayedLine {
 
 impl PlayedLine {
     /// Whether this line applied the step.
-    pub fn includes(&self, recorded: &RecordedStep) -> bool {
+    pub(crate) fn includes(&self, recorded: &RecordedStep) -> bool {
         (self.from..self.to).contains(&recorded.before)
     }
 
     /// Whether one of these lines applied the step. The lines must be in order.
-    pub fn any_includes(lines: &[PlayedLine], recorded: &RecordedStep) -> bool {
+    pub(crate) fn any_includes(lines: &[PlayedLine], recorded: &RecordedStep) -> bool {
         lines.get(lines.partition_point(|line| line.to <= recorded.before)).is_some_and(|line| line.includes(recorded))
     }
 }

@@ -23,6 +23,7 @@ const KEPT_LOST: usize = 64;
 /// An event as a text, for the list of events and the caption.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct EventLine {
     /// The number of the event in the log, from 1.
     pub number: u64,

@@ -7,17 +7,7 @@
 use std::sync::Arc;
 
 use crate::playground::timeline::branch::{Continuation, Position};
-use crate::playground::timeline::{RunState, Timeline};
-
-/// Whether a person has seen any of the steps that an interruption discards.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-pub(crate) enum Future {
-    /// Its branch stays in the list, as after any fork.
-    Seen,
-    /// The new branch takes the place of the old one.
-    Unseen,
-}
+use crate::playground::timeline::{Future, RunState, Timeline};
 
 impl<M: RunState> Timeline<M> {
     /// Makes steps that are applied in the past interruptions, or with `None` ordinary forks again. Undoing an

@@ -19,10 +19,11 @@ mod event_log;
 mod given_logs;
 mod interruption;
 mod moment;
-mod observed_run;
+pub(crate) mod observed_run;
+pub(crate) mod present;
 mod reads;
 mod repairs;
-mod strip;
+pub(crate) mod strip;
 mod travel;
 mod tree;
 
@@ -30,264 +31,19 @@ pub(crate) use branch::RoleStep;
 pub(crate) use epoch_colors::EpochColor;
 pub(crate) use event_data::{ElectionReason, EventData, ReactionData, RefusalReason, SkipReason};
 // Only `story` needs these.
+pub(crate) use crate::check::RequestRow;
+pub(crate) use branch::{PlayedLine, RecordedStep};
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 pub(crate) use event_data::{MismatchReason, TimerName};
+pub use event_log::EventLine;
 pub use event_log::LoggedEvent;
 pub(crate) use given_logs::GivenLogs;
-pub(crate) use interruption::Future;
 pub use moment::Moment;
+pub(crate) use observed_run::{ObservedRun, RunState};
+pub(crate) use present::Future;
+pub(crate) use present::Timeline;
 pub(crate) use reads::StoreRead;
 pub(crate) use repairs::LogRepair;
+pub(crate) use strip::Strip;
 pub use tree::BranchCard;
-#[doc(hidden)]
-pub use {
-    crate::check::RequestRow,
-    branch::{PlayedLine, RecordedStep},
-    event_log::EventLine,
-    observed_run::{ObservedRun, RunState},
-    strip::{EpochSpan, KeyEventGroup, Strip},
-    tree::{BranchScript, NextStep},
-};
-
-use std::sync::Arc;
-
-use crate::check::Violation;
-use crate::protocol::Protocol;
-use crate::sim::{Cluster, Refusal, Refused, Setup, Step};
-use crate::types::{Span, Time};
-use branch::{Branch, Position};
-
-/// A run with its past and its branches. For a cluster of one protocol this is a `Timeline<ObservedRun<P>>`.
-#[derive(Debug)]
-#[doc(hidden)]
-pub struct Timeline<M> {
-    /// The run at the moment that is shown.
-    present: M,
-    /// A snapshot from shortly before the target of the last long seek, because the next target is usually close by.
-    /// It always lies in the past of `present`, so no new step can outdate it.
-    recent_checkpoint: Option<Arc<M>>,
-    /// In the order in which they were created; never empty.
-    branches: Vec<Branch<M>>,
-    /// The index of the current branch.
-    current: usize,
-    /// How many recorded steps of the current branch are before the present.
-    replayed: usize,
-    /// One for each undo that can be redone, the latest last.
-    undone: Vec<RedoPoint>,
-    /// The id of the newest branch. Ids are not reused.
-    last_id: u32,
-    /// Set while a step in the past is an interruption, and no ordinary fork.
-    interruption: Option<Future>,
-}
-
-/// Where the run was when an undo was requested.
-#[derive(Clone, Copy, Debug)]
-struct RedoPoint {
-    /// The id of the branch.
-    branch: u32,
-    position: Position,
-}
-
-impl<P: Protocol> Timeline<ObservedRun<P>> {
-    /// A new cluster at the start of its run.
-    pub fn new(setup: Setup<P>) -> Self {
-        Timeline::from(ObservedRun::new(setup))
-    }
-
-    /// The cluster at this moment.
-    pub fn cluster(&self) -> &Cluster<P> {
-        self.present.cluster()
-    }
-
-    /// The first violation up to this moment.
-    pub fn violation(&self) -> Option<&Violation> {
-        self.present.violation()
-    }
-
-    /// The events with a number above `since`; only the latest ones are kept.
-    pub fn events(&self, since: u64) -> impl Iterator<Item = &EventLine> {
-        self.present.events(since)
-    }
-}
-
-/// A timeline of a run that is at its start.
-impl<M: RunState> From<M> for Timeline<M> {
-    fn from(present: M) -> Self {
-        let branches = vec![Branch::new(&present)];
-        Timeline {
-            present,
-            recent_checkpoint: None,
-            branches,
-            current: 0,
-            replayed: 0,
-            undone: Vec::new(),
-            last_id: 1,
-            interruption: None,
-        }
-    }
-}
-
-impl<M: RunState> Timeline<M> {
-    /// The run at this moment.
-    pub fn present(&self) -> &M {
-        &self.present
-    }
-
-    /// Turns on something in the run that does not change how it continues; see [`ObservedRun::record`].
-    pub fn record(&mut self, record: impl FnOnce(&mut M)) {
-        record(&mut self.present);
-        self.recent_checkpoint = None;
-        // Otherwise it would be off again after a return to the start.
-        self.branches[self.current].replace_start(&self.present);
-    }
-
-    /// The time of the last event; the start if there was none.
-    pub fn last_event_at(&self) -> Time {
-        self.present.last_event_at()
-    }
-
-    /// The time of the next event; none if nothing will ever happen.
-    pub fn next_event_at(&self) -> Option<Time> {
-        let scheduled = || self.present.next_scheduled().map(|(due, _)| due);
-        self.next_recorded_step().map(|recorded| recorded.when.at).or_else(scheduled)
-    }
-
-    /// Advances to the next event. Returns false if nothing will ever happen.
-    ///
-    /// # Errors
-    ///
-    /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    pub fn step(&mut self) -> Result<bool, Refused> {
-        self.step_until(Time(u64::MAX))
-    }
-
-    /// Advances to the next event if it is due by `until`; returns false otherwise. In the past this replays the event
-    /// that happened then.
-    ///
-    /// # Errors
-    ///
-    /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    pub fn step_until(&mut self, until: Time) -> Result<bool, Refused> {
-        if let Some(RecordedStep { when, step, .. }) = self.next_recorded_step() {
-            let at = when.at;
-            let step = step.clone();
-            if at > until {
-                return Ok(false);
-            }
-            self.present.advance_clock(at)?;
-            self.present.apply(&step)?;
-            self.replayed += 1;
-        } else if !self.present.step_until(until)? {
-            return Ok(false);
-        }
-        self.branches[self.current].extend(&mut self.present);
-        Ok(true)
-    }
-
-    /// Advances the clock to `until`. No event may be due before.
-    fn advance_clock(&mut self, until: Time) -> Result<(), Refused> {
-        self.present.advance_clock(until)?;
-        self.branches[self.current].extend(&mut self.present);
-        Ok(())
-    }
-
-    /// Advances virtual time by `span` and returns the number of events. Stops early at the first violation.
-    ///
-    /// # Errors
-    ///
-    /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    pub fn advance(&mut self, span: Span) -> Result<u64, Refused> {
-        let until = self.present.now() + span;
-        let mut events = 0;
-        let had_violation = self.present.has_violation();
-        while self.step_until(until)? {
-            events += 1;
-            if !had_violation && self.present.has_violation() {
-                return Ok(events);
-            }
-        }
-        self.advance_clock(until)?;
-        Ok(events)
-    }
-
-    /// The present moment, in its shortest form.
-    pub fn moment(&self) -> Moment {
-        Moment::of(&self.present)
-    }
-
-    /// Advances to a later moment.
-    ///
-    /// # Errors
-    ///
-    /// If the moment has passed; nothing changes then. If the run never has that number of steps at that time.
-    pub fn advance_to(&mut self, when: Moment) -> Result<(), Refused> {
-        let Moment { at, steps } = when;
-        let done = || self.present.steps();
-        if at < self.present.now() || steps.is_some_and(|steps| steps < done()) {
-            return Err(Refused(format!(
-                "`{when}` is in the past: the run is already at {}#{}",
-                self.present.now(),
-                done()
-            )));
-        }
-        while steps != Some(self.present.steps()) && self.step_until(at)? {}
-        if let Some(steps) = steps.filter(|steps| *steps != self.present.steps()) {
-            let done = self.present.steps();
-            return Err(Refused(format!(
-                "this run never reaches `{when}`: at {at} it has taken {done} steps, not {steps}"
-            )));
-        }
-        self.advance_clock(at)
-    }
-
-    /// Applies a step now and records it. In the past this starts a new branch; the current branch keeps its future.
-    ///
-    /// # Errors
-    ///
-    /// If the step is not possible in the current state. Nothing changes then.
-    pub fn apply(&mut self, step: Step) -> Result<(), Refused> {
-        Ok(self.try_apply(step)?)
-    }
-
-    pub(crate) fn try_apply(&mut self, step: Step) -> Result<(), Refusal> {
-        let when = self.moment();
-        let before = self.position();
-        // This comes first, so that a refused step leaves the branches as they are.
-        self.present.try_apply(&step)?;
-        let is_in_past = before.steps < self.branch().end.steps;
-        if is_in_past {
-            match self.interruption {
-                Some(future) => self.interrupt_at(before, future),
-                None => self.fork_at(before),
-            }
-        }
-        self.clear_redo();
-
-        // Even without later steps, the branch can reach to a later time and have lines played there. That is dropped.
-        let lines = self.branch().lines_played_by(before).len();
-        let branch = &mut self.branches[self.current];
-        branch.script.truncate(self.replayed);
-        branch.played_lines.truncate(lines);
-        branch.script.push(RecordedStep { when, before: before.steps, step });
-        branch.end = before;
-        branch.extend(&mut self.present);
-        self.replayed += 1;
-        Ok(())
-    }
-
-    /// The recorded steps up to this moment.
-    pub fn script(&self) -> &[RecordedStep] {
-        &self.branch().script[..self.replayed]
-    }
-
-    /// Remembers that the step which was just applied was written with a role, as this text.
-    pub(crate) fn note_role(&mut self, text: &str) {
-        let Some(before) = self.script().last().map(|recorded| recorded.before) else { return };
-        self.branch_mut().role_steps.push(RoleStep { before, text: text.into() });
-    }
-
-    /// The steps of this branch that were written with a role.
-    pub(crate) fn role_steps(&self) -> &[RoleStep] {
-        &self.branch().role_steps
-    }
-}
+pub(crate) use tree::{BranchScript, NextStep};

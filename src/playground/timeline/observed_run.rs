@@ -110,7 +110,7 @@ pub struct ObservedRun<P: Protocol> {
 
 impl<P: Protocol> ObservedRun<P> {
     /// A new cluster at the start of its run.
-    pub fn new(setup: Setup<P>) -> Self {
+    pub(crate) fn new(setup: Setup<P>) -> Self {
         let checked = CheckedCluster::new(setup);
         let mut run = ObservedRun {
             given_logs: GivenLogs::of(&checked.cluster),
@@ -169,22 +169,22 @@ impl<P: Protocol> ObservedRun<P> {
     }
 
     /// The cluster at this moment.
-    pub fn cluster(&self) -> &Cluster<P> {
+    pub(crate) fn cluster(&self) -> &Cluster<P> {
         &self.checked.cluster
     }
 
     /// Copies of the cluster and of the checker's state, to continue without a log and metrics.
-    pub fn fork_cluster(&self) -> (Cluster<P>, InvariantChecker<P>) {
+    pub(crate) fn fork_cluster(&self) -> (Cluster<P>, InvariantChecker<P>) {
         (self.cluster().fork(), self.checked.checker.clone())
     }
 
     /// The first violation up to this moment.
-    pub fn violation(&self) -> Option<&Violation> {
+    pub(crate) fn violation(&self) -> Option<&Violation> {
         self.checked.violations.first()
     }
 
     /// The first violation of each invariant up to this moment, in order of time.
-    pub fn violations(&self) -> &[Violation] {
+    pub(crate) fn violations(&self) -> &[Violation] {
         &self.checked.violations
     }
 
@@ -194,48 +194,48 @@ impl<P: Protocol> ObservedRun<P> {
     }
 
     /// What the invariants remember of the run so far.
-    pub fn invariant_state(&self) -> &P::InvariantState {
+    pub(crate) fn invariant_state(&self) -> &P::InvariantState {
         self.checked.checker.invariant_state()
     }
 
     /// See [`InvariantChecker::general_checks`].
-    pub fn general_checks(&self) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
+    pub(crate) fn general_checks(&self) -> impl Iterator<Item = (&'static str, &'static str, &'static str, u64)> {
         self.checked.checker.general_checks(self.cluster().steps())
     }
 
     /// See [`InvariantChecker::gaps`].
-    pub fn gaps(&self) -> &[Gap] {
+    pub(crate) fn gaps(&self) -> &[Gap] {
         self.checked.checker.gaps()
     }
 
     /// See [`InvariantChecker::check_counts`].
-    pub fn check_counts(&self) -> &[u32] {
+    pub(crate) fn check_counts(&self) -> &[u32] {
         self.checked.checker.check_counts()
     }
 
     /// From now on keeps every request of a client, see [`ObservedRun::requests`], and the details that a trace needs.
-    pub fn record(&mut self) {
+    pub(crate) fn record(&mut self) {
         self.checked.cluster.record();
         self.requests.get_or_insert_default();
     }
 
     /// Every client request since [`ObservedRun::record`].
-    pub fn requests(&self) -> Vec<&RequestRow> {
+    pub(crate) fn requests(&self) -> Vec<&RequestRow> {
         self.requests.as_ref().map_or_else(Vec::new, RequestLog::rows)
     }
 
     /// The metrics of each node up to this moment.
-    pub fn metrics(&self) -> Metrics {
+    pub(crate) fn metrics(&self) -> Metrics {
         self.metrics.metrics(self.cluster())
     }
 
     /// How many events the log has had up to this moment.
-    pub fn event_count(&self) -> u64 {
+    pub(crate) fn event_count(&self) -> u64 {
         self.event_log.count_so_far()
     }
 
     /// The events with a number above `since`; only the latest ones are kept.
-    pub fn events(&self, since: u64) -> impl Iterator<Item = &EventLine> {
+    pub(crate) fn events(&self, since: u64) -> impl Iterator<Item = &EventLine> {
         self.event_log.events(since).map(|entry| entry.line(&|id| P::node_name(self.cluster().config(), id)))
     }
 
@@ -286,7 +286,7 @@ impl<P: Protocol> ObservedRun<P> {
     }
 
     /// Messages that were lost during the last 100 ms, each with the time of its loss.
-    pub fn recently_lost(&self) -> impl Iterator<Item = &(Time, FlightView)> {
+    pub(crate) fn recently_lost(&self) -> impl Iterator<Item = &(Time, FlightView)> {
         self.event_log.recently_lost(self.cluster().now())
     }
 }

@@ -45,7 +45,7 @@ pub struct KeyEventGroup {
 impl<M: RunState> Timeline<M> {
     /// The current branch as a strip that is divided into `places` of equal length. Each place has at most one group of
     /// each kind.
-    pub fn strip(&self, places: u32) -> Strip {
+    pub(crate) fn strip(&self, places: u32) -> Strip {
         let branch = self.branch();
         let width = (branch.end.at.0 / u64::from(places.max(1))).max(1);
         let mut key_events: Vec<KeyEventGroup> = Vec::new();

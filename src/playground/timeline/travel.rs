@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use crate::playground::timeline::branch::{Branch, PlayedLine, Position, RecordedStep};
 use crate::playground::timeline::observed_run::RunState;
-use crate::playground::timeline::{Moment, RedoPoint, Timeline};
+use crate::playground::timeline::present::RedoPoint;
+use crate::playground::timeline::{Moment, Timeline};
 use crate::sim::Refused;
 use crate::types::{Span, Time};
 
@@ -31,12 +32,12 @@ impl<M: RunState> Timeline<M> {
     }
 
     /// Whether the run is at the end of its branch: the next event will be new, not a replay.
-    pub fn is_live(&self) -> bool {
+    pub(crate) fn is_live(&self) -> bool {
         self.position() == self.branch().end
     }
 
     /// How far the branch was simulated: a number of steps and a time.
-    pub fn end(&self) -> (u64, Time) {
+    pub(crate) fn end(&self) -> (u64, Time) {
         (self.branch().end.steps, self.branch().end.at)
     }
 
@@ -73,7 +74,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If the run ends before.
-    pub fn seek(&mut self, steps: u64) -> Result<(), Refused> {
+    pub(crate) fn seek(&mut self, steps: u64) -> Result<(), Refused> {
         self.seek_slice(steps, u64::MAX).map(drop)
     }
 
@@ -83,7 +84,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// As [`Timeline::seek`].
-    pub fn seek_slice(&mut self, steps: u64, max_events: u64) -> Result<bool, Refused> {
+    pub(crate) fn seek_slice(&mut self, steps: u64, max_events: u64) -> Result<bool, Refused> {
         self.restore_checkpoint(self.present.steps() < steps, |kept| kept.steps() + LOGGED_STEPS <= steps);
         for _ in 0..max_events {
             if self.present.steps() >= steps {
@@ -103,7 +104,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// None: the schedule offers only steps that are possible, and a replay repeats steps that succeeded.
-    pub fn seek_time(&mut self, at: Time) -> Result<(), Refused> {
+    pub(crate) fn seek_time(&mut self, at: Time) -> Result<(), Refused> {
         self.seek_time_slice(at, u64::MAX).map(drop)
     }
 
@@ -112,7 +113,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// As [`Timeline::seek_time`].
-    pub fn seek_time_slice(&mut self, at: Time, max_events: u64) -> Result<bool, Refused> {
+    pub(crate) fn seek_time_slice(&mut self, at: Time, max_events: u64) -> Result<bool, Refused> {
         self.restore_checkpoint(self.present.now() <= at, |kept| kept.now() + LOGGED_SPAN <= at);
         for _ in 0..max_events {
             if !self.replay_next(|run| run.now() + LOGGED_SPAN < at, at)? {
@@ -125,7 +126,7 @@ impl<M: RunState> Timeline<M> {
 
     /// Removes everything after a moment from this branch. `lines` is the number of played lines to keep: the moment
     /// alone does not tell, because a line of a script can take no time.
-    pub fn truncate_after(&mut self, (steps, at): (u64, Time), lines: usize) {
+    pub(crate) fn truncate_after(&mut self, (steps, at): (u64, Time), lines: usize) {
         self.branch_mut().truncate_after(Position { steps, at }, lines);
     }
 
@@ -143,7 +144,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If the run has no such moment.
-    pub fn seek_moment(&mut self, when: Moment) -> Result<(), Refused> {
+    pub(crate) fn seek_moment(&mut self, when: Moment) -> Result<(), Refused> {
         match when.steps {
             Some(steps) => self.seek_position(Position { steps, at: when.at }),
             None => self.seek_time(when.at),
@@ -156,37 +157,26 @@ impl<M: RunState> Timeline<M> {
         self.advance_clock(position.at.max(self.present.now()))
     }
 
-    /// Goes back by one event. Returns false at the start of the run.
-    ///
-    /// # Errors
-    ///
-    /// None: the run has been at that moment, and a replay repeats steps that succeeded.
-    pub fn step_back(&mut self) -> Result<bool, Refused> {
-        let Some(before) = self.present.steps().checked_sub(1) else { return Ok(false) };
-        self.seek(before)?;
-        Ok(true)
-    }
-
     /// The number of steps just after the last key event before this moment.
-    pub fn previous_key_event(&self) -> Option<u64> {
+    pub(crate) fn previous_key_event(&self) -> Option<u64> {
         let events = &self.branch().key_events;
         let before = events.partition_point(|event| event.steps < self.present.steps());
         events.get(before.checked_sub(1)?).map(|event| event.steps)
     }
 
     /// The number of steps just after the next key event, if the branch has one.
-    pub fn next_key_event(&self) -> Option<u64> {
+    pub(crate) fn next_key_event(&self) -> Option<u64> {
         let events = &self.branch().key_events;
         events.get(events.partition_point(|event| event.steps <= self.present.steps())).map(|event| event.steps)
     }
 
     /// Whether the last step was a key event.
-    pub fn is_key_event(&self) -> bool {
+    pub(crate) fn is_key_event(&self) -> bool {
         !self.present.landmarks().is_empty()
     }
 
     /// The step that [`Timeline::undo`] would undo: the last one that a person applied.
-    pub fn step_to_undo(&self) -> Option<&RecordedStep> {
+    pub(crate) fn step_to_undo(&self) -> Option<&RecordedStep> {
         self.steps_by_hand().next()
     }
 
@@ -196,7 +186,7 @@ impl<M: RunState> Timeline<M> {
     }
 
     /// Whether there is something to redo.
-    pub fn can_redo(&self) -> bool {
+    pub(crate) fn can_redo(&self) -> bool {
         !self.undone.is_empty()
     }
 
@@ -206,7 +196,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If there is no such step before this moment.
-    pub fn undo(&mut self) -> Result<(), Refused> {
+    pub(crate) fn undo(&mut self) -> Result<(), Refused> {
         let Some(recorded) = self.step_to_undo() else {
             return Err(Refused("there is nothing to undo before this moment".to_string()));
         };
@@ -229,7 +219,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If the run has no such moment.
-    pub fn rewind_to(&mut self, when: Moment) -> Result<(), Refused> {
+    pub(crate) fn rewind_to(&mut self, when: Moment) -> Result<(), Refused> {
         let from = RedoPoint { branch: self.branch().id, position: self.position() };
         self.seek_moment(when)?;
         self.undone.push(from);
@@ -243,7 +233,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If nothing was undone, or a step was applied since.
-    pub fn redo(&mut self) -> Result<(), Refused> {
+    pub(crate) fn redo(&mut self) -> Result<(), Refused> {
         let nothing = || Refused("there is nothing to redo".to_string());
         let RedoPoint { branch: id, position } = self.undone.pop().ok_or_else(nothing)?;
         let target = self.branches.iter().position(|branch| branch.id == id).ok_or_else(nothing)?;
@@ -264,12 +254,12 @@ impl<M: RunState> Timeline<M> {
     }
 
     /// The lines of the script that were played by this moment.
-    pub fn played_lines(&self) -> &[PlayedLine] {
+    pub(crate) fn played_lines(&self) -> &[PlayedLine] {
         self.branch().lines_played_by(self.position())
     }
 
     /// Records that a line of a script was played by the steps since `from`.
-    pub fn mark_line_played(&mut self, line: usize, from: u64) {
+    pub(crate) fn mark_line_played(&mut self, line: usize, from: u64) {
         let to = self.present.steps();
         let at = self.present.now();
         let played = self.played_lines().len();
@@ -279,12 +269,12 @@ impl<M: RunState> Timeline<M> {
 
     /// Lets the script play this line and later ones again. A rewind to a moment keeps the lines that were played at
     /// this very moment.
-    pub fn continue_with_line(&mut self, line: usize) {
+    pub(crate) fn continue_with_line(&mut self, line: usize) {
         self.branch_mut().played_lines.retain(|played| played.line < line);
     }
 
     /// The present moment, always with its number of steps.
-    pub fn exact_moment(&self) -> Moment {
+    pub(crate) fn exact_moment(&self) -> Moment {
         Moment { at: self.present.now(), steps: Some(self.present.steps()) }
     }
 }

@@ -15,6 +15,7 @@ const LONGEST_NAME: usize = 60;
 /// A branch in the list of branches.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct BranchCard {
     /// Its id, which never changes.
     pub id: u32,
@@ -38,7 +39,7 @@ pub struct BranchCard {
 
 /// All recorded steps of a branch, before and after the present.
 #[derive(Clone, Copy, Debug)]
-pub struct BranchScript<'a> {
+pub(crate) struct BranchScript<'a> {
     /// The steps since the start of the run.
     pub script: &'a [RecordedStep],
     /// The lines of a script that applied some of them.
@@ -101,7 +102,7 @@ impl<M: RunState> Timeline<M> {
     }
 
     /// Every branch, in the order of creation.
-    pub fn branches(&self) -> Vec<BranchCard> {
+    pub(crate) fn branches(&self) -> Vec<BranchCard> {
         let current = self.branch().id;
         let is_listed = |branch: &&Branch<M>| !branch.created_by_undo || branch.id == current;
         // The nearest ancestor that is listed.
@@ -124,12 +125,12 @@ impl<M: RunState> Timeline<M> {
     }
 
     /// The id of the current branch.
-    pub fn current_branch(&self) -> u32 {
+    pub(crate) fn current_branch(&self) -> u32 {
         self.branch().id
     }
 
     /// How many branches [`Timeline::branches`] lists.
-    pub fn branch_count(&self) -> u64 {
+    pub(crate) fn branch_count(&self) -> u64 {
         let current = self.current_branch();
         self.branches.iter().filter(|branch| !branch.created_by_undo || branch.id == current).count() as u64
     }
@@ -139,7 +140,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If there is no such branch.
-    pub fn branch_script(&self, id: u32) -> Result<BranchScript<'_>, Refused> {
+    pub(crate) fn branch_script(&self, id: u32) -> Result<BranchScript<'_>, Refused> {
         let branch = &self.branches[self.index_of(id)?];
         let end = Moment { at: branch.end.at, steps: Some(branch.end.steps) };
         Ok(BranchScript { script: &branch.script, played_lines: &branch.played_lines, end, scenario: branch.scenario })
@@ -155,7 +156,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If there is no such branch.
-    pub fn switch(&mut self, id: u32) -> Result<(), Refused> {
+    pub(crate) fn switch(&mut self, id: u32) -> Result<(), Refused> {
         let now = self.present.now();
         self.current = self.index_of(id)?;
         self.undone.clear();
@@ -169,7 +170,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If there is no such branch, or the name is too long or has more than one line.
-    pub fn rename(&mut self, id: u32, name: &str) -> Result<(), Refused> {
+    pub(crate) fn rename(&mut self, id: u32, name: &str) -> Result<(), Refused> {
         let index = self.index_of(id)?;
         let name = name.trim();
         if name.contains(char::is_control) {
@@ -188,7 +189,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If there is no such branch, or it is the current one.
-    pub fn delete(&mut self, id: u32) -> Result<(), Refused> {
+    pub(crate) fn delete(&mut self, id: u32) -> Result<(), Refused> {
         let index = self.index_of(id)?;
         if index == self.current {
             return Err(Refused("cannot delete the current branch: switch to another one first".to_string()));
@@ -202,7 +203,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If one of the branches does not exist.
-    pub fn common_steps(&self, left: u32, right: u32) -> Result<u64, Refused> {
+    pub(crate) fn common_steps(&self, left: u32, right: u32) -> Result<u64, Refused> {
         let left = &self.branches[self.index_of(left)?];
         let right = &self.branches[self.index_of(right)?];
         // They are equal up to the first recorded step that only one of them has, or has at another moment.
@@ -219,7 +220,7 @@ impl<M: RunState> Timeline<M> {
     /// # Errors
     ///
     /// If there is no such branch.
-    pub fn branch_copy_at(&self, id: u32, steps: u64) -> Result<Self, Refused> {
+    pub(crate) fn branch_copy_at(&self, id: u32, steps: u64) -> Result<Self, Refused> {
         let branch = self.branches[self.index_of(id)?].copy();
         let mut copy = Timeline {
             present: branch.start().snapshot(),
@@ -253,7 +254,7 @@ impl<M: RunState> Timeline<M> {
     }
 
     /// The step that this branch has next; none at its end.
-    pub fn next_known_step(&self) -> Option<NextStep> {
+    pub(crate) fn next_known_step(&self) -> Option<NextStep> {
         if let Some(recorded) = self.next_recorded_step() {
             let by_hand = self.branch().by_hand(recorded);
             return Some(NextStep { at: recorded.when.at, step: recorded.step.to_string(), by_hand });
@@ -270,7 +271,7 @@ impl<M: RunState> Timeline<M> {
     /// `scenario` is the index for [`BranchScript::scenario`].
     ///
     /// The new branch gets the parent with which it has the most steps in common.
-    pub fn import_branch(&mut self, other: Timeline<M>, name: &str, scenario: usize) {
+    pub(crate) fn import_branch(&mut self, other: Timeline<M>, name: &str, scenario: usize) {
         let mut branch = other.branches.into_iter().nth(other.current).expect("the current branch exists");
         self.last_id += 1;
         branch.id = self.last_id;

@@ -68,7 +68,7 @@ pub enum Event {
 }
 
 /// A log entry: its term and its value.
-pub type Entry = (u64, Text);
+pub(crate) type Entry = (u64, Text);
 
 /// A message with its sender and receiver.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -12,7 +12,7 @@
 mod line;
 mod values;
 
-pub use line::{Action, Entry, Event, Line, Message, State};
+pub(crate) use line::{Action, Event, Line, Message, State};
 
 use std::collections::{BTreeMap, VecDeque};
 

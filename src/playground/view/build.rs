@@ -5,13 +5,16 @@
 
 use std::borrow::Cow;
 
+use serde::Serialize;
+
 use crate::check::Violation;
 use crate::kv::{Command, ShownKeys};
 use crate::playground::timeline::{ObservedRun, RunState};
 use crate::playground::view::{
-    AnsweredRequest, CheckCard, ClientCard, LinkCard, LinkProperties, MessageCard, MessageDetails, NodeCard,
-    RunningRequest, TimelineStatus, TimerCard, View, ViolationCard,
+    AnsweredRequest, CheckCard, ClientCard, LinkCard, LinkProperties, MessageCard, NodeCard, RunningRequest,
+    TimelineStatus, TimerCard, View, ViolationCard,
 };
+use crate::protocol::view::Fact;
 use crate::protocol::view::{DescribeMessage, NodeView, Retry, RoleMark, Slot, Window};
 use crate::protocol::{Invariant, Protocol, TimerName};
 use crate::sim::{Client, ClientState, Cluster, FlightView, LinkRules, LinkTable, Timers};
@@ -20,7 +23,6 @@ use crate::types::{MessageId, NodeId, Process, Time};
 /// The maximum number of slots of each log in a view.
 pub const WINDOW: u64 = 24;
 
-#[doc(hidden)]
 /// Whether a view has the cards of messages, which a busy cluster has many of.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum ShownMessages {
@@ -32,7 +34,7 @@ pub(crate) enum ShownMessages {
 impl View {
     /// The view of the present moment. Shows the part of the logs that starts at `from_slot`, or else their ends. The
     /// field `timeline` is not filled.
-    pub fn of<P: Protocol>(run: &ObservedRun<P>, from_slot: Option<u64>, with_messages: bool) -> View {
+    pub(crate) fn of<P: Protocol>(run: &ObservedRun<P>, from_slot: Option<u64>, with_messages: bool) -> View {
         let messages = if with_messages { ShownMessages::InFlight } else { ShownMessages::None };
         View::with_keys(run, from_slot, messages, ShownKeys::All)
     }
@@ -109,13 +111,25 @@ fn mark_committed_copies(nodes: &mut [NodeCard]) {
     }
 }
 
+/// The full content of a message.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct MessageDetails {
+    /// The name in steps: `n1->n3#17`.
+    pub id: MessageId,
+    /// The protocol's name for its kind: `AppendEntries`.
+    pub kind: &'static str,
+    /// The fields with their values.
+    pub facts: Vec<Fact>,
+}
+
 impl MessageDetails {
     /// The content of a message that is in flight or was lost recently.
     ///
     /// # Errors
     ///
     /// If there is no such message.
-    pub fn of<P: Protocol>(run: &ObservedRun<P>, id: MessageId) -> Result<MessageDetails, String> {
+    pub(crate) fn of<P: Protocol>(run: &ObservedRun<P>, id: MessageId) -> Result<MessageDetails, String> {
         let in_flight =
             run.cluster().pending_messages().find(|flight| flight.id == id).map(|flight| flight.payload.view());
         let lost = || run.recently_lost().find(|(_, lost)| lost.id == id).map(|(_, lost)| lost.message.clone());
@@ -222,10 +236,9 @@ fn message_card(flight: FlightView, lost: Option<Time>, held: bool) -> MessageCa
     }
 }
 
-#[doc(hidden)]
 impl CheckCard {
     /// Every invariant of the protocol in its order, then the checks that any protocol has.
-    pub fn all<P: Protocol>(run: &ObservedRun<P>) -> Vec<CheckCard> {
+    pub(crate) fn all<P: Protocol>(run: &ObservedRun<P>) -> Vec<CheckCard> {
         let mut all = Vec::new();
         for (&Invariant { name, sentence, section, .. }, count) in P::invariants().iter().zip(run.check_counts()) {
             all.push(CheckCard { invariant: name, sentence, section, checked: (*count).into(), violation: None });

@@ -13,7 +13,7 @@ use crate::rng::Ratio;
 use crate::sim::{Cluster, LinkTable, Payload, StepEvent};
 use crate::types::{ClientId, NodeId, NodeSet, Process};
 
-/// What JavaScript gets about a node in addition to its [`NodeCard`], which is public and cannot get fields.
+/// What JavaScript gets about a node in addition to its [`NodeCard`].
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct NodeDetails {
@@ -107,7 +107,7 @@ pub(crate) fn late_copy_receiver<P: Protocol>(cluster: &Cluster<P>) -> Option<No
 /// A view, with the facts for which that public type has no fields.
 #[derive(Clone)]
 #[non_exhaustive]
-pub struct DetailedView {
+pub(crate) struct DetailedView {
     pub(crate) view: View,
     /// In the order of the nodes.
     pub(crate) details: Vec<NodeDetails>,

@@ -7,44 +7,40 @@
 //! After each change the page gets a whole view and no differences, which is simple, and fast enough because a view has
 //! only a window of each log.
 
-// Only the web app and the room read it.
-#[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
 pub(crate) mod activity;
-mod build;
-// Without the web app and the room, only "Why?" uses it, and that needs only a part.
-#[cfg_attr(not(any(feature = "room", target_arch = "wasm32")), allow(dead_code))]
+pub(crate) mod build;
 mod details;
 pub(crate) mod lookup;
+pub(crate) mod option_card;
 mod serialize;
 mod timeline;
-mod transition;
+pub(crate) mod transition;
 
 use serde::Serialize;
 
-use crate::protocol::view::{Epoch, Fact, Kind, NodeView, RoleMark, Shape, Sign};
-use crate::protocol::{Claim, Protocol, ProtocolOption};
-use crate::sim::{Cluster, Roles};
+use crate::protocol::Claim;
+use crate::protocol::view::{Epoch, NodeView, RoleMark, Shape, Sign};
+use crate::sim::Roles;
 use crate::types::{ClientId, MessageId, NodeId, Process, Time};
 
 #[cfg(test)]
 pub(crate) use build::MESSAGE_CARDS;
-pub(crate) use build::{ShownMessages, command_in_slot, retries};
+pub(crate) use build::{MessageDetails, ShownMessages, command_in_slot, retries};
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 pub(crate) use details::NodeDetails;
 pub(crate) use details::{DetailedView, late_copy_receiver};
 pub use timeline::TimelineStatus;
 
 pub use crate::playground::timeline::EventLine;
-#[doc(hidden)]
-pub use {
-    build::WINDOW,
-    timeline::{Difference, NodeDifference},
-    transition::{LostMessage, Message, Persisted, Transition},
-};
+pub(crate) use build::WINDOW;
+pub(crate) use option_card::OptionCard;
+pub(crate) use timeline::{Difference, NodeDifference};
+pub(crate) use transition::Transition;
 
 /// The state of a cluster at one moment.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct View {
     /// The time.
     pub now: Time,
@@ -85,6 +81,7 @@ pub struct View {
 /// A node and its machine.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct NodeCard {
     /// The name in steps: `n3`.
     pub id: NodeId,
@@ -108,7 +105,6 @@ pub struct NodeCard {
     pub node: NodeView,
 }
 
-#[doc(hidden)]
 impl NodeCard {
     /// Whether it is up and believes that it leads.
     pub fn is_leader(&self) -> bool {
@@ -116,11 +112,10 @@ impl NodeCard {
     }
 }
 
-#[doc(hidden)]
 impl View {
     /// The nodes that a script can name by their role. If there are several leaders, it is the one with the highest
     /// epoch.
-    pub fn roles(&self) -> Roles {
+    pub(crate) fn roles(&self) -> Roles {
         let leaders = self.nodes.iter().filter(|card| card.is_leader());
         // Two leaders of Multi-Paxos can be in the same round. Then the ballot of the higher node is higher.
         let leader = leaders.max_by_key(|card| (card.node.epoch.as_ref().map(|epoch| epoch.number), card.id));
@@ -132,6 +127,7 @@ impl View {
 /// A running timer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct TimerCard {
     /// The name in steps.
     pub name: &'static str,
@@ -146,6 +142,7 @@ pub struct TimerCard {
 // which is slow for hundreds of messages.
 #[derive(Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct MessageCard {
     /// The name in steps: `n1->n3#17`.
     pub id: MessageId,
@@ -178,6 +175,7 @@ pub struct MessageCard {
 /// A link that differs from the default.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct LinkCard {
     /// The sender.
     pub from: Process,
@@ -193,6 +191,7 @@ pub struct LinkCard {
 /// The properties of a link, as texts in the syntax of steps.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct LinkProperties {
     /// The time from sending to delivery: `10ms..20ms`.
     pub latency: String,
@@ -207,6 +206,7 @@ pub struct LinkProperties {
 /// A client.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct ClientCard {
     /// The client: `c1`.
     pub id: ClientId,
@@ -225,6 +225,7 @@ pub struct ClientCard {
 /// A request without an answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct RunningRequest {
     /// Its sequence number among the requests of the client.
     pub seq: u64,
@@ -245,6 +246,7 @@ pub struct RunningRequest {
 /// A request with its answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct AnsweredRequest {
     /// Its sequence number among the requests of the client.
     pub seq: u64,
@@ -258,71 +260,10 @@ pub struct AnsweredRequest {
     pub at: Time,
 }
 
-/// An option that can be changed while the cluster runs.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[doc(hidden)]
-pub struct OptionCard {
-    /// The name in steps and files: `pre_vote`.
-    pub name: &'static str,
-    /// The name for display.
-    pub label: &'static str,
-    /// One sentence that says what it does.
-    pub sentence: &'static str,
-    /// Where it is described.
-    pub section: &'static str,
-    /// The heading under which it is listed.
-    pub group: &'static str,
-    /// The type of its value.
-    pub kind: Kind,
-    /// Whether another value than the default may violate an invariant.
-    pub safety: bool,
-    /// The current value.
-    pub value: String,
-    /// The value at the start of the run.
-    pub initial: String,
-    /// The default.
-    pub default: String,
-    /// The nodes that have another value: `n2 true, n3 true`; empty if there are none.
-    pub node_values: String,
-}
-
-impl OptionCard {
-    /// Every option of a cluster. The preset, which sets many options at once, comes first.
-    pub fn all<P: Protocol>(cluster: &Cluster<P>) -> Vec<OptionCard> {
-        let mut default = cluster.config().clone();
-        if let Some(preset) = P::preset()
-            && let Kind::Word([first, ..]) = preset.kind
-        {
-            // Cannot fail: the value is one that the option lists.
-            let _ = preset.choose(&mut default, first);
-        }
-        let node_values = |option: &ProtocolOption<P::Config>| {
-            let value = (option.get)(cluster.config());
-            let own = cluster.nodes_with_own_config().iter().map(|id| (id, (option.get)(cluster.config_of(id))));
-            let own = own.filter(|(_, own)| *own != value).map(|(id, own)| format!("{id} {own}"));
-            own.collect::<Vec<_>>().join(", ")
-        };
-        let card = |option: &ProtocolOption<P::Config>| OptionCard {
-            name: option.name,
-            label: option.label,
-            sentence: option.sentence,
-            section: option.section,
-            group: option.group,
-            kind: option.kind,
-            safety: option.safety,
-            value: (option.get)(cluster.config()),
-            initial: (option.get)(&cluster.setup().protocol),
-            default: (option.get)(&default),
-            node_values: node_values(option),
-        };
-        P::preset().into_iter().chain(P::options()).map(card).collect()
-    }
-}
-
 /// A violation of an invariant.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct ViolationCard {
     /// The name of the invariant: `election-safety`.
     pub invariant: &'static str,
@@ -343,6 +284,7 @@ pub struct ViolationCard {
 /// An invariant with its result so far.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct CheckCard {
     /// The name of the invariant: `election-safety`.
     pub invariant: &'static str,
@@ -354,17 +296,4 @@ pub struct CheckCard {
     pub checked: u64,
     /// The first violation; none if it holds.
     pub violation: Option<ViolationCard>,
-}
-
-/// The full content of a message.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[doc(hidden)]
-pub struct MessageDetails {
-    /// The name in steps: `n1->n3#17`.
-    pub id: MessageId,
-    /// The protocol's name for its kind: `AppendEntries`.
-    pub kind: &'static str,
-    /// The fields with their values.
-    pub facts: Vec<Fact>,
 }

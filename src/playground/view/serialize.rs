@@ -1,5 +1,5 @@
 //! Serializes the parts of a view whose text stands for a command or the like, and adds its [`LabelContent`] and its
-//! [`Phrase`] as data. These types are public and cannot get fields, so `derive` cannot do it.
+//! [`Phrase`] as data. These types have no fields for that, so `derive` cannot do it.
 //! `src/typescript_tests.rs` declares the additions.
 
 use serde::ser::{Serialize, SerializeStruct, Serializer};

@@ -10,6 +10,7 @@ use crate::types::{NodeId, Time};
 /// The position of a moment in the timeline.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
 pub struct TimelineStatus {
     /// The time of the last event; the start if there was none.
     pub since: Time,
@@ -29,10 +30,9 @@ pub struct TimelineStatus {
     pub redo: bool,
 }
 
-#[doc(hidden)]
 impl TimelineStatus {
     /// The position of a timeline's present moment.
-    pub fn of<M: RunState>(timeline: &Timeline<M>) -> TimelineStatus {
+    pub(crate) fn of<M: RunState>(timeline: &Timeline<M>) -> TimelineStatus {
         let (end_steps, end) = timeline.end();
         TimelineStatus {
             since: timeline.last_event_at(),
@@ -77,7 +77,7 @@ pub struct NodeDifference {
 
 impl NodeDifference {
     /// All differences between the nodes of two views.
-    pub fn between(left: &View, right: &View, words: &Vocabulary) -> Vec<NodeDifference> {
+    pub(crate) fn between(left: &View, right: &View, words: &Vocabulary) -> Vec<NodeDifference> {
         let mut differences = Vec::new();
         for (left, right) in left.nodes.iter().zip(&right.nodes) {
             let node = left.id;

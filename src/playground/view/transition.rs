@@ -64,7 +64,7 @@ pub struct Persisted {
 
 impl Transition {
     /// The effects of the last step.
-    pub fn of<P: Protocol>(run: &ObservedRun<P>) -> Transition {
+    pub(crate) fn of<P: Protocol>(run: &ObservedRun<P>) -> Transition {
         let cluster = run.cluster();
         let mut transition = Transition {
             step: cluster.steps(),

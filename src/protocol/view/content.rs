@@ -1,8 +1,7 @@
 //! What a slot, a message or an answer carries, as data for the page.
 //!
-//! The view types are public, so they cannot get further fields, and a user's protocol describes a slot or a message
-//! only by a short text. That text therefore has a fixed grammar. This file reads its data, and `phrase.rs` has its
-//! words.
+//! A protocol describes a slot or a message only by a short text, which therefore has a fixed grammar. This file reads
+//! its data, and `phrase.rs` has its words.
 
 use serde::Serialize;
 

@@ -11,6 +11,7 @@ use crate::protocol::{NodeName, Sentence, Values, sentence};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[non_exhaustive]
 pub enum Weight {
     /// One of very many. The event list shows it only on request.
     Detail,
@@ -24,6 +25,7 @@ pub enum Weight {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[non_exhaustive]
 pub enum Landmark {
     /// A node became leader.
     Leader,
@@ -85,6 +87,7 @@ impl Description {
 
 /// A step of an attempt to become leader. Metrics count these.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum LeadAttempt {
     /// The node starts to try, such as by starting an election.
     Started,

@@ -8,6 +8,7 @@
 //! `src/wasm/wasm.d.ts`.
 
 mod content;
+mod details;
 mod event;
 mod message_kind;
 pub(crate) mod phrase;
@@ -15,16 +16,14 @@ mod slot_run;
 mod vocabulary;
 
 pub(crate) use content::{LabelContent, client_command};
-#[doc(hidden)]
+pub(crate) use details::{Quorum, Retry, SnapshotProgress};
 pub(crate) use event::Description;
 pub use event::{AppliedRequest, LeadAttempt};
 pub use event::{DescribeNote, EventText, Landmark, Weight};
 pub(crate) use message_kind::MessageKind;
 pub(crate) use phrase::Phrase;
-#[doc(hidden)]
-pub use slot_run::SlotRun;
-#[doc(hidden)]
-pub use vocabulary::CommitWords;
+pub(crate) use slot_run::SlotRun;
+pub(crate) use vocabulary::CommitWords;
 pub use vocabulary::{
     ANY_MESSAGE, AdminCommandWord, CommandTarget, Kind, MessageWord, RoleMark, RoleWord, Shape, Vocabulary,
 };
@@ -33,7 +32,6 @@ use serde::Serialize;
 use serde::ser::{SerializeStruct, Serializer};
 
 use crate::kv::Command;
-use crate::quorum::majority;
 use crate::types::{NodeId, NodeSet, Term};
 
 /// The epoch of a node, a message or a slot: Raft's term, or a ballot. It only grows.
@@ -126,7 +124,7 @@ impl Slot {
     }
 }
 
-/// Adds `content`, for which this public type cannot get a field.
+/// Adds `content`, which is derived from the slot's text.
 impl Serialize for Slot {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Slot { index, epoch, kind, text, digest, committed } = self;
@@ -142,25 +140,11 @@ impl Serialize for Slot {
     }
 }
 
-/// A slot with a request that an earlier slot of the same log has, too.
-#[doc(hidden)]
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
-pub struct Retry {
-    /// Its position in the log.
-    pub slot: u64,
-    /// The number of its epoch, since logs can differ in this slot.
-    pub epoch: u64,
-    /// The first slot with this request.
-    pub first: u64,
-    /// Whether the client's session keeps the store from executing the request here.
-    pub is_skipped: bool,
-}
-
 /// The kind of content in a slot.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[non_exhaustive]
 pub enum SlotKind {
     /// A command for the key-value store.
     Command,
@@ -180,42 +164,6 @@ pub struct SnapshotView {
     pub epoch: Epoch,
     /// Its size in bytes.
     pub bytes: u64,
-}
-
-/// A snapshot that is still arriving.
-#[doc(hidden)]
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct SnapshotProgress {
-    /// The last slot that it contains.
-    pub slot: u64,
-    /// How many of its bytes have arrived.
-    pub received: u64,
-    /// Its size in bytes.
-    pub total: u64,
-}
-
-/// A group of voters, and how many of them must agree.
-#[doc(hidden)]
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
-pub struct Quorum {
-    /// The nodes whose answers count.
-    pub voters: NodeSet,
-    /// A majority, unless an injected bug lowers it.
-    pub needed: u32,
-}
-
-impl Quorum {
-    pub(crate) fn majority_of(voters: NodeSet) -> Quorum {
-        Quorum { voters, needed: majority(voters.len()) }
-    }
-
-    pub(crate) fn is_met_by(self, supporters: NodeSet) -> bool {
-        self.voters.and(supporters).len() >= self.needed
-    }
 }
 
 /// The votes that a candidate is counting.
@@ -360,6 +308,7 @@ pub struct MessageView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[non_exhaustive]
 pub enum Sign {
     /// Yes: granted, accepted.
     Plus,

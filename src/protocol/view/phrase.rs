@@ -1,7 +1,7 @@
 //! Short texts as a kind and values, by which the web app translates them.
 //!
-//! A label or a [`Fact`](super::Fact) travels as a plain text, in a public type that cannot get further fields. So one
-//! [`Template`] both writes the text and recovers its values, and its English can change without any other edit.
+//! A label or a [`Fact`](super::Fact) travels as a plain text. So one [`Template`] both writes the text and recovers
+//! its values, and its English can change without any other edit.
 //! `tools/translations/rust-phrases.mjs` collects the templates.
 
 use std::fmt::{Display, Write};

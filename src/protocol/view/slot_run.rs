@@ -7,7 +7,6 @@ use serde::ser::{SerializeStruct, Serializer};
 use super::{Epoch, LabelContent, phrase};
 
 /// Consecutive slots of one epoch in a message.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]

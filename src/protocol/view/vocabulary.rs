@@ -54,7 +54,6 @@ impl Vocabulary {
 }
 
 /// What the stage calls the two states of a slot, and the highest slot that a node knows to be committed.
-#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct CommitWords {
@@ -97,6 +96,7 @@ pub struct AdminCommandWord {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
+#[non_exhaustive]
 pub enum CommandTarget {
     /// No other node.
     None,
@@ -112,6 +112,7 @@ pub enum CommandTarget {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[non_exhaustive]
 pub enum Kind {
     /// `true` or `false`.
     Switch,
@@ -145,6 +146,7 @@ pub struct RoleWord {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[non_exhaustive]
 pub enum RoleMark {
     /// A leader: a solid ring and a crown.
     Crown,
@@ -179,6 +181,7 @@ pub struct MessageWord {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
+#[non_exhaustive]
 pub enum Shape {
     /// Asks for support: a vote, a promise.
     Triangle,

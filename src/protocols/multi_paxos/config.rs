@@ -37,7 +37,7 @@ pub(super) const OPTIONS: &[ProtocolOption<Config>] = &[added_rule_option!(
 
 /// The kind of a process.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Kind {
+pub(crate) enum Kind {
     /// Votes on proposals.
     Acceptor,
     /// Proposes commands.
@@ -86,7 +86,7 @@ impl Config {
     }
 
     /// The kind of a process, and its number among the processes of this kind, from 1.
-    pub fn kind(&self, id: NodeId) -> (Kind, u8) {
+    pub(crate) fn kind(&self, id: NodeId) -> (Kind, u8) {
         if id.0 <= self.acceptors {
             (Kind::Acceptor, id.0)
         } else if id.0 <= self.acceptors + self.leaders {
@@ -97,7 +97,7 @@ impl Config {
     }
 
     /// All processes of a kind, in order.
-    pub fn all(&self, kind: Kind) -> impl Iterator<Item = NodeId> + Clone + use<> {
+    pub(crate) fn all(&self, kind: Kind) -> impl Iterator<Item = NodeId> + Clone + use<> {
         let (before, count) = match kind {
             Kind::Acceptor => (0, self.acceptors),
             Kind::Leader => (self.acceptors, self.leaders),

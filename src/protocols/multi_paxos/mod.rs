@@ -24,84 +24,47 @@
 //! Reads get a slot like all other commands. Reference: Lamport, *Paxos Made Simple* (2001).
 
 mod acceptor;
+pub(crate) mod ballot;
 mod bugs;
-mod config;
+pub(crate) mod config;
+pub(crate) mod disk;
 mod fingerprint;
 mod ignored;
 mod invariants;
 mod leader;
-mod message;
+pub(crate) mod message;
 mod note;
 mod replica;
-mod slots;
+pub(crate) mod slots;
+pub(crate) mod timer;
 mod view;
 mod why;
 
-#[doc(hidden)]
-pub use {
-    acceptor::Acceptor,
-    config::{Config, Kind},
-    invariants::InvariantState,
-    leader::Leader,
-    message::Message,
-    note::Note,
-    replica::Replica,
-    slots::Slots,
-};
+pub(crate) use acceptor::Acceptor;
+pub(crate) use ballot::Ballot;
+pub(crate) use config::{Config, Kind};
+pub(crate) use disk::{Accepted, Disk, Write};
+pub(crate) use invariants::InvariantState;
+pub(crate) use leader::Leader;
+pub(crate) use message::Message;
+pub(crate) use note::Note;
+pub(crate) use replica::Replica;
+pub(crate) use slots::{SlotId, Slots};
+pub(crate) use timer::Timer;
 
 use std::hash::{Hash, Hasher};
-use std::sync::Arc;
 
-use crate::kv::{Command, Request, ShownKeys};
+use crate::kv::{Command, ShownKeys};
 use crate::protocol::view::{CommitWords, NodeView, Quorum, Vocabulary, Window, phrase};
 use crate::protocol::{
-    Bug, Claims, ClusterState, Durable, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption,
-    Remark, TimerName, Topic,
+    Bug, Claims, ClusterState, Effects, Explanation, Input, Invariant, NodeChange, Protocol, ProtocolOption, Remark,
+    Topic,
 };
 use crate::types::{ClientId, NodeId, NodeSet};
 
-/// The number of a leader's attempt to lead. Ballots are ordered by round, then by leader, so no two leaders have the
-/// same one. At the beginning all acceptors have promised ballot (0, 0).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-#[doc(hidden)]
-pub struct Ballot {
-    /// Increases with each attempt.
-    pub round: u64,
-    /// The number of the leader, from 1.
-    pub leader: u8,
-}
-
-impl std::fmt::Display for Ballot {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}.{}", self.round, self.leader)
-    }
-}
-
-/// A position in the sequence of commands, from 1.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-#[doc(hidden)]
-pub struct SlotId(pub u64);
-
-impl SlotId {
-    /// The next slot.
-    #[must_use]
-    pub fn next(self) -> SlotId {
-        SlotId(self.0 + 1)
-    }
-}
-
-impl std::fmt::Display for SlotId {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        self.0.fmt(f)
-    }
-}
-
-/// The commands that an acceptor has accepted, with their ballots.
-#[doc(hidden)]
-pub type Accepted = Slots<(Ballot, Arc<Request>)>;
-
 /// The state of one process in memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum MultiPaxos {
     /// Stores what was agreed.
     Acceptor(Acceptor),
@@ -109,79 +72,6 @@ pub enum MultiPaxos {
     Leader(Leader),
     /// Applies the chosen commands.
     Replica(Replica),
-}
-
-/// The timers of a leader. Acceptors and replicas have none.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-#[doc(hidden)]
-pub enum Timer {
-    /// Starts Phase 1, because no other leader seems to be active.
-    Phase1,
-    /// Repeats messages that have no answer.
-    Resend,
-}
-
-impl TimerName for Timer {
-    const ALL: &'static [Self] = &[Timer::Phase1, Timer::Resend];
-
-    fn name(self) -> &'static str {
-        match self {
-            Timer::Phase1 => "phase1",
-            Timer::Resend => "resend",
-        }
-    }
-}
-
-/// The data on the disk of a process. Each kind of process uses only some of the fields.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[doc(hidden)]
-pub struct Disk {
-    /// The highest ballot that an acceptor has promised, or that a leader has used.
-    promised: Ballot,
-    /// The commands that an acceptor has accepted.
-    accepted: Accepted,
-    /// The chosen commands that a leader or replica knows.
-    chosen: Slots<Arc<Request>>,
-}
-
-/// A write to disk.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[doc(hidden)]
-pub enum Write {
-    /// An acceptor has promised this ballot, or a leader uses it from now on.
-    Promised(Ballot),
-    /// An acceptor has accepted a command.
-    Accepted(SlotId, Ballot, Arc<Request>),
-    /// A leader or replica has learned which command is chosen for a slot.
-    Chosen(SlotId, Arc<Request>),
-}
-
-impl Durable for Disk {
-    type Write = Write;
-    /// The highest promised ballot on disk.
-    type Receipt = Ballot;
-
-    fn write(&mut self, write: &Write) -> Ballot {
-        match write {
-            Write::Promised(ballot) => self.promised = *ballot,
-            Write::Accepted(slot, ballot, request) => {
-                self.promised = *ballot;
-                self.accepted.insert(*slot, (*ballot, request.clone()));
-            }
-            Write::Chosen(slot, request) => {
-                self.chosen.insert(*slot, request.clone());
-            }
-        }
-        self.promised
-    }
-
-    fn describe(write: &Write) -> String {
-        match write {
-            Write::Promised(ballot) => format!("promised {ballot}"),
-            Write::Accepted(slot, ballot, request) => format!("slot {slot} accepted in {ballot}: {}", request.command),
-            Write::Chosen(slot, request) => format!("slot {slot} chosen: {}", request.command),
-        }
-    }
 }
 
 type Out<'a> = &'a mut Effects<MultiPaxos>;

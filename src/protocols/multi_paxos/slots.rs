@@ -2,8 +2,25 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::protocols::multi_paxos::SlotId;
 use crate::types::PersistentVec;
+
+/// A position in the sequence of commands, from 1.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct SlotId(pub u64);
+
+impl SlotId {
+    /// The next slot.
+    #[must_use]
+    pub(crate) fn next(self) -> SlotId {
+        SlotId(self.0 + 1)
+    }
+}
+
+impl std::fmt::Display for SlotId {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        self.0.fmt(f)
+    }
+}
 
 /// At most one value for each slot. There may be gaps.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -28,34 +45,29 @@ impl<T> Slots<T> {
     }
 
     /// The value of a slot.
-    pub fn get(&self, slot: SlotId) -> Option<&T> {
+    pub(crate) fn get(&self, slot: SlotId) -> Option<&T> {
         self.values.get(Self::position(slot))?.as_ref()
     }
 
     /// All slots from `from` on that have a value, in order.
-    pub fn range(&self, from: SlotId) -> impl Iterator<Item = (SlotId, &T)> {
+    pub(crate) fn range(&self, from: SlotId) -> impl Iterator<Item = (SlotId, &T)> {
         let values = (from.0..self.last().next().0).map(SlotId).zip(self.values.range(Self::position(from)));
         values.filter_map(|(slot, value)| Some((slot, value.as_ref()?)))
     }
 
     /// All slots that have a value, in order.
-    pub fn iter(&self) -> impl Iterator<Item = (SlotId, &T)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (SlotId, &T)> {
         self.range(SlotId(1))
     }
 
     /// The last slot that has a value, or 0 if there is none.
-    pub fn last(&self) -> SlotId {
+    pub(crate) fn last(&self) -> SlotId {
         SlotId(self.values.len() as u64)
     }
 
     /// How many slots have a value.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.filled
-    }
-
-    /// Whether no slot has a value.
-    pub fn is_empty(&self) -> bool {
-        self.filled == 0
     }
 }
 
@@ -88,7 +100,7 @@ mod tests {
         let mut slots = Slots::default();
         assert_eq!((slots.insert(SlotId(3), 'c'), slots.insert(SlotId(1), 'a')), (None, None));
         assert_eq!(slots.iter().collect::<Vec<_>>(), [(SlotId(1), &'a'), (SlotId(3), &'c')]);
-        assert_eq!((slots.last(), slots.len(), slots.get(SlotId(2)), slots.is_empty()), (SlotId(3), 2, None, false));
+        assert_eq!((slots.last(), slots.len(), slots.get(SlotId(2))), (SlotId(3), 2, None));
         assert_eq!(slots.range(SlotId(2)).collect::<Vec<_>>(), [(SlotId(3), &'c')]);
         assert_eq!((slots.insert(SlotId(3), 'd'), slots.len()), (Some('c'), 2));
     }

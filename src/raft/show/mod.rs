@@ -3,7 +3,7 @@
 
 mod message_view;
 mod note_text;
-pub(super) mod options;
+pub(crate) mod options;
 mod reason_text;
 mod remarks;
 mod view;

@@ -1,7 +1,6 @@
 //! Conditions that are more than a variant of [`Condition`]: with `not`, with a comparison, or with a role.
 //!
-//! `Condition` is public and cannot get variants. So these keep their text in [`Condition::ByRole`], and become a
-//! [`Formula`] at each check.
+//! These keep their text in [`Condition::ByRole`], and become a [`Formula`] at each check.
 
 use std::cmp::Ordering::{self, Equal, Greater, Less};
 

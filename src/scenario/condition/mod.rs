@@ -57,7 +57,7 @@ pub enum Condition {
     NoLeader,
     /// Two or more nodes lead, each in another epoch.
     TwoLeaders,
-    /// The node would win an election now; see [`Candidacy`](crate::playground::explain::Candidacy).
+    /// The node would win an election now; see `Candidacy`.
     Electable(NodeId),
     /// A field of a node has this value.
     Node(NodeId, NodeField, String),

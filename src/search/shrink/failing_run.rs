@@ -91,7 +91,7 @@ impl FailingRun {
     /// # Errors
     ///
     /// If the invariant does not break again.
-    pub fn from_steps(
+    pub(crate) fn from_steps(
         settings: &Settings,
         steps: &[TimedStep],
         end: Time,

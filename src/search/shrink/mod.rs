@@ -31,4 +31,3 @@ pub(super) mod to_scenario;
 pub use failing_run::FailingRun;
 pub(super) use shrinker::Audience;
 pub use shrinker::Shrinker;
-pub use to_scenario::ShrinkProgress;

@@ -143,10 +143,6 @@ impl Shrinker {
         &self.original.invariant
     }
 
-    pub(crate) fn shortest_run(&self) -> &FailingRun {
-        &self.shortest().run
-    }
-
     /// The shortest run so far as a scenario. Its last line expects the violation.
     pub fn scenario(&self) -> Scenario {
         let ShrinkStrategy { run, failure, .. } = self.shortest();

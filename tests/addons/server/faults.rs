@@ -12,6 +12,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::SeqCst};
 use std::thread::{scope, sleep};
 use std::time::{Duration, Instant};
 
+use raft_playground::internals::methods::*;
 use raft_playground::rng::StableHasher;
 use serde_json::{Value, json};
 

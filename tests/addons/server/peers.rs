@@ -3,6 +3,7 @@
 use std::io::{self, Read, Write};
 use std::net::{Shutdown, TcpListener, TcpStream};
 
+use raft_playground::internals::methods::*;
 use raft_playground::kv::{Command, Request};
 use raft_playground::raft::{AppendEntries, AppendResult, Base, Content, Entry, InstallSnapshot, Members, Message};
 use raft_playground::types::{ClientId, LogIndex, NodeId, Span, Term};

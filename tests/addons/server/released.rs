@@ -1,5 +1,5 @@
 //! What the nodes of each release have stored, and what those of the last one have sent.
-//! `tests/released/6cf05d4b/README.md` lists the requests behind it.
+//! `tests/released/README.md` lists the requests behind it.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -87,7 +87,7 @@ fn the_mark_of_each_release_protects_the_end_of_its_log() {
     }
 }
 
-/// `tests/released/94e6b0bd/README.md` says why the node has stopped.
+/// `tests/released/README.md` says why the node has stopped.
 #[test]
 fn a_stopped_node_of_each_release_stays_stopped_and_keeps_its_data() {
     for stored in released("stopped-node") {

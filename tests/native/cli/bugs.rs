@@ -1,6 +1,7 @@
 //! The commands that are said to show an injected bug do show it, exactly as they are printed.
 
-use raft_playground::playground::bugs;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::bugs;
 use raft_playground::protocol::Bug;
 
 use crate::common::cli::{

@@ -5,7 +5,7 @@ use std::fs;
 use std::io::Read;
 use std::path::Path;
 
-use raft_playground::exercise::{AnswerForm, AnyKind, AnyQuestion};
+use raft_playground::internals::exercise::{AnswerForm, AnyKind, AnyQuestion};
 use roxmltree::{Document, Node};
 
 use crate::common::cli::{assert_contains, empty_folder, names_in, shell, stderr, stdout};

@@ -1,6 +1,7 @@
 //! `run`, `watch`, `list` and `new`.
 
-use raft_playground::scenario::{shipped, themes};
+use raft_playground::internals::scenario::themes;
+use raft_playground::scenario::shipped;
 use serde_json::{Value, json};
 
 use crate::common::cli::{

@@ -117,7 +117,7 @@ fn the_program_does_not_panic_if_its_output_is_closed() {
 #[test]
 #[cfg(feature = "bugs")]
 fn bugs_lists_all_bugs_or_explains_one() {
-    use raft_playground::playground;
+    use raft_playground::internals::playground;
 
     let json = |arguments: &[&str]| -> Value { serde_json::from_str(&output_of(arguments)).expect("JSON") };
     let printed = output_of(&["bugs"]);

@@ -1,11 +1,13 @@
 //! Random steps, for tests with proptest.
 
 use proptest::prelude::*;
-use raft_playground::kv::{Command, Read};
+use raft_playground::internals::kv::READS;
+use raft_playground::internals::raft::OPTIONS;
+use raft_playground::internals::sim::{DiskOp, Links, Rule, Step};
+use raft_playground::kv::Command;
 use raft_playground::protocol::AdminCommand;
-use raft_playground::raft::OPTIONS;
 use raft_playground::rng::Ratio;
-use raft_playground::sim::{DiskOp, Drift, Links, Rule, Step};
+use raft_playground::sim::Drift;
 use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Process, Span, Spread, Text, Time};
 
 /// The timers of Raft.
@@ -145,7 +147,7 @@ pub(crate) fn any_step() -> impl Strategy<Value = Step> {
         links().prop_map(Step::Heal),
         (links(), rules()).prop_map(|(links, rule)| Step::Rule(links, rule)),
     ];
-    let read = proptest::option::of(proptest::sample::select(Read::ALL.map(|(_, read)| read).to_vec()));
+    let read = proptest::option::of(proptest::sample::select(READS.map(|(_, read)| read).to_vec()));
     let request = (clients(), commands(), proptest::option::of(nodes()), read);
     let option = proptest::sample::select(OPTIONS.iter().map(|option| option.name).collect::<Vec<_>>());
     let value = "(true|false|[0-9]{1,4}|index|lease|local|none|5%|[1-9]ms)";

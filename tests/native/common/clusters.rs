@@ -1,9 +1,12 @@
 //! Creates clusters and scenarios, and runs them. Everything here panics with the reason if it fails.
 
-use raft_playground::playground::{self, Playground, open};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground;
+use raft_playground::internals::scenario::SeekTarget;
+use raft_playground::internals::sim::{Cluster, Step, faults, schedule};
+use raft_playground::playground::{Playground, open};
 use raft_playground::protocol::{Protocol, TimerName};
-use raft_playground::scenario::{Run, Scenario, SeekTarget, shipped};
-use raft_playground::sim::{Cluster, Step, faults, schedule};
+use raft_playground::scenario::{Run, Scenario, shipped};
 use raft_playground::types::{Span, Time};
 
 use super::settings::settings;

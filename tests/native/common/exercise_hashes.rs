@@ -1,7 +1,8 @@
 //! Exercises of each kind and level. They must be the same on every platform and in every version, because links lead to
 //! them. So this file is compiled into the native tests and into the wasm tests.
 
-use raft_playground::exercise::{AnyKind, Exercise, MAX_LEVEL};
+use raft_playground::internals::exercise::{AnyKind, Exercise, MAX_LEVEL};
+use raft_playground::internals::methods::*;
 use raft_playground::rng::StableHasher;
 
 /// One line for each exercise: its right answer, and a hash of the situation. Other texts may change.

@@ -1,6 +1,7 @@
 //! The metrics of a run that is short enough to count them by hand. They must be the same natively and in wasm.
 
-use raft_playground::metrics::{Bucket, Metrics, Totals};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::metrics::{Bucket, Metrics, Totals};
 use raft_playground::playground::{Playground, open};
 use raft_playground::types::{NodeId, Span, Time};
 

@@ -3,10 +3,11 @@
 
 use std::sync::Arc;
 
+use raft_playground::internals::protocols::multi_paxos::{Accepted, Ballot, Config, Disk, Message, SlotId, Timer};
 use raft_playground::kv::{Command, Request};
 use raft_playground::protocol::view::{NodeView, RoleMark, Window};
 use raft_playground::protocol::{Answer, Durable, Effect, Effects, Input, Protocol};
-use raft_playground::protocols::multi_paxos::{Accepted, Ballot, Config, Disk, Message, MultiPaxos, SlotId, Timer};
+use raft_playground::protocols::multi_paxos::MultiPaxos;
 use raft_playground::types::{ClientId, NodeId};
 
 /// The effects of one input.
@@ -45,7 +46,7 @@ impl Process {
     fn handle(&mut self, input: Input<MultiPaxos>) -> EffectList {
         let mut out = Effects::default();
         self.state.handle(&self.config, input, &mut out);
-        let effects = out.as_slice().to_vec();
+        let effects: Vec<_> = out.drain().collect();
         for effect in &effects {
             if let Effect::Persist(write) = effect {
                 let receipt = self.disk.write(write);

@@ -4,9 +4,11 @@
 use std::fmt::{Debug, Display};
 use std::sync::LazyLock;
 
-use raft_playground::playground::{self, ProtocolCard};
-use raft_playground::scenario::{Condition, Line, Scenario};
-use raft_playground::sim::Step;
+use raft_playground::internals::playground;
+use raft_playground::internals::playground::ProtocolCard;
+use raft_playground::internals::scenario::{Condition, Line};
+use raft_playground::internals::sim::Step;
+use raft_playground::scenario::Scenario;
 
 static RAFT: LazyLock<ProtocolCard> = LazyLock::new(|| playground::card("raft").expect("a protocol"));
 

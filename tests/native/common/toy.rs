@@ -1,13 +1,13 @@
 //! A protocol that violates its own invariants, for tests of the code that has to notice it. Each node counts its
 //! timeouts, and none may count higher than the configuration allows. Clients get no answers.
 
+use raft_playground::internals::sim::Setup;
 use raft_playground::protocol::view::{
     DescribeMessage, DescribeNote, EventText, MessageView, NodeView, RoleMark, Shape, Vocabulary, Weight, Window,
 };
 use raft_playground::protocol::{
     ANY_CHANGE, CheckResult, Contradiction, Durable, Effects, Input, Invariant, NodeChange, Protocol, TimerName,
 };
-use raft_playground::sim::Setup;
 use raft_playground::types::{NodeId, Span, Spread};
 
 /// The state of a node.

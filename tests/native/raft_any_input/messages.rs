@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use proptest::sample::select;
-use raft_playground::kv::{Command, Read, Request};
+use raft_playground::internals::kv::READS;
+use raft_playground::internals::methods::*;
+use raft_playground::kv::{Command, Request};
 use raft_playground::protocol::Protocol;
 use raft_playground::protocol::view::Window;
 use raft_playground::raft::{
@@ -76,7 +78,7 @@ fn commands() -> impl Strategy<Value = Command> {
 pub(crate) fn requests() -> impl Strategy<Value = Arc<Request>> {
     let client = prop_oneof![8 => 1..4u8, 1 => any::<u8>()].prop_map(ClientId);
     let seq = prop_oneof![8 => 0..6u64, 1 => extreme()];
-    let read = proptest::option::of(select(Read::ALL.map(|(_, read)| read).to_vec()));
+    let read = proptest::option::of(select(READS.map(|(_, read)| read).to_vec()));
     (proptest::option::weighted(0.9, (client, seq)), commands(), read).prop_map(|(origin, command, read)| {
         match (origin, read) {
             (Some((client, seq)), Some(read)) => Request::with_read(client, seq, command, read),

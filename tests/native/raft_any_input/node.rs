@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use proptest::prelude::*;
+use raft_playground::internals::raft::{OPTIONS, Receipt};
 use raft_playground::protocol::view::{NodeView, Window};
 use raft_playground::protocol::{After, Durable, Effect, Effects, Input, Protocol};
-use raft_playground::raft::{AppendResult, Config, Disk, Message, OPTIONS, Raft, Receipt, RequestVote, Timer, Write};
+use raft_playground::raft::{AppendResult, Config, Disk, Message, Raft, RequestVote, Timer, Write};
 use raft_playground::types::{LogIndex, NodeId, Term};
 
 use crate::raft_any_input::Event;

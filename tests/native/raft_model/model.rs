@@ -4,10 +4,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use raft_playground::internals::sim::{SimEvent, StepEvent};
 use raft_playground::kv::{Command, KvError, Outcome, Read, Request};
 use raft_playground::protocol::Answer;
 use raft_playground::raft::{Applied, Members, Note, Raft};
-use raft_playground::sim::{SimEvent, StepEvent};
 use raft_playground::types::{ClientId, LogIndex, NodeId, Term, Text};
 
 /// A client and the number of its request.
@@ -195,5 +195,6 @@ fn execute(command: &Command, store: &mut Store) -> Outcome {
         Command::Get { key } => store.get(key).cloned().map(Some).ok_or_else(|| KvError::KeyNotFound(key.clone())),
         Command::Delete { key } => store.remove(key).map(|_| None).ok_or_else(|| KvError::KeyNotFound(key.clone())),
         Command::Noop => Ok(None),
+        _ => panic!("the model lacks `{command}`"),
     }
 }

@@ -1,13 +1,15 @@
 //! A cluster that runs next to the model, with random actions.
 
 use proptest::prelude::*;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::timeline::{ObservedRun, Timeline};
+use raft_playground::internals::scenario::{Line, ScriptAction, Wait};
+use raft_playground::internals::sim::Step;
 use raft_playground::playground::settings::Settings;
-use raft_playground::playground::timeline::{ObservedRun, Timeline};
 use raft_playground::protocol::view::Window;
 use raft_playground::protocol::{Protocol, TimerName};
 use raft_playground::raft::{Raft, Timer};
-use raft_playground::scenario::{Line, Scenario, ScriptAction, Wait};
-use raft_playground::sim::Step;
+use raft_playground::scenario::Scenario;
 use raft_playground::types::Span;
 
 use crate::common;

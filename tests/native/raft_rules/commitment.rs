@@ -1,7 +1,8 @@
 //! Commitment (paper, §5.3 and §5.4.2): when a leader commits entries and answers the client.
 
+use raft_playground::internals::raft::Receipt;
 use raft_playground::protocol::{Answer, Input};
-use raft_playground::raft::{Config, Disk, Receipt, Timer};
+use raft_playground::raft::{Config, Disk, Timer};
 use raft_playground::types::{LogIndex, Term};
 
 use crate::raft_rules::support::*;

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::raft::Receipt;
 use raft_playground::kv::Read;
 use raft_playground::protocol::{After, Durable, Effect, Input};
-use raft_playground::raft::{Config, Disk, Members, Message, Note, Receipt, Snapshot, Timer, Write};
+use raft_playground::raft::{Config, Disk, Members, Message, Note, Snapshot, Timer, Write};
 use raft_playground::types::{LogIndex, NodeId, Term};
 
 use crate::raft_rules::support::*;

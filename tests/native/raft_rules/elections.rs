@@ -1,7 +1,8 @@
 //! Elections (paper, §5.2 and §5.4.1): which candidates get a vote, who wins, and what a new leader does first.
 
+use raft_playground::internals::raft::Receipt;
 use raft_playground::protocol::{Effect, Input};
-use raft_playground::raft::{Config, Disk, Message, Receipt, Timer, Write};
+use raft_playground::raft::{Config, Disk, Message, Timer, Write};
 use raft_playground::types::{NodeId, Span, Spread, Term};
 
 use crate::raft_rules::support::*;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use raft_playground::internals::methods::*;
 use raft_playground::kv::Request;
 use raft_playground::protocol::view::DescribeMessage;
 use raft_playground::raft::{AppendResult, Base, Entry, InstallSnapshot, Members, Message};

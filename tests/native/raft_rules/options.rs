@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::raft::OPTIONS;
 use raft_playground::playground::settings::Settings;
 use raft_playground::protocol::view::Kind;
 use raft_playground::protocol::{Protocol, ProtocolOption};
-use raft_playground::raft::{Config, OPTIONS, Raft};
+use raft_playground::raft::{Config, Raft};
 
 use crate::common::sources::{is_name_char, read_files, without_comments_and_strings};
 
@@ -23,6 +25,7 @@ fn values(option: &ProtocolOption<Config>) -> BTreeSet<String> {
         Kind::Share => &["0%", "2.5%"],
         Kind::Word(words) => words,
         Kind::Text => &[],
+        kind => panic!("add samples of {kind:?}"),
     };
     let fuzzed = Raft::FUZZED_OPTIONS.iter().filter(|(name, _)| *name == option.name).map(|(_, value)| *value);
     let printed = |value: &str| {

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use raft_playground::internals::kv::READS;
 use raft_playground::kv::{Command, Read, Request};
 use raft_playground::protocol::{Answer, Protocol};
 use raft_playground::raft::{AppendEntries, Base, Config, Disk, InstallSnapshot, Message, Note, Raft, Timer};
@@ -57,7 +58,7 @@ fn read_index_reply(term: u64, seq: u64, index: u64) -> Message {
 
 #[test]
 fn only_a_read_through_the_log_needs_an_entry() {
-    for (_, read) in Read::ALL {
+    for (_, read) in READS {
         let mut node = leader_with_data(3, |_| {});
         let effects = node.submit(get(1, read));
         let expected = if read == Read::Log { "11" } else { "1" };

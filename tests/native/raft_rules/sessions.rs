@@ -1,5 +1,6 @@
 //! Client sessions (dissertation, §6.3): a command that is in the log twice is executed only once.
 
+use raft_playground::internals::methods::*;
 use raft_playground::kv::KvError;
 use raft_playground::protocol::{AdminCommand, Answer};
 use raft_playground::raft::{Applied, StateMachine, Timer};

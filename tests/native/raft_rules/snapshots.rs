@@ -2,6 +2,7 @@
 
 use std::ops::RangeInclusive;
 
+use raft_playground::internals::methods::*;
 use raft_playground::kv::{Command, Read, Request};
 use raft_playground::protocol::{AdminCommand, After};
 use raft_playground::raft::{AppendResult, Config, Disk, Entry, InstallSnapshot, Members, Message, Note, Timer};

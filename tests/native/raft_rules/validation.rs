@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use raft_playground::internals::methods::*;
 use raft_playground::protocol::Input;
 use raft_playground::raft::{
     AppendEntries, AppendResult, Base, Content, Entry, InstallSnapshot, Members, Message, Note,

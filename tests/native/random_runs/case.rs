@@ -2,7 +2,8 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use raft_playground::check::NO_PANIC;
+use raft_playground::internals::check::NO_PANIC;
+use raft_playground::internals::methods::*;
 use raft_playground::playground::settings::Settings;
 use raft_playground::playground::view::View;
 use raft_playground::playground::{Playground, open};

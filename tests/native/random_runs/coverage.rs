@@ -3,9 +3,11 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::{ProtocolCard, bugs, protocols};
+use raft_playground::internals::sim::Step;
 use raft_playground::playground::settings::Settings;
-use raft_playground::playground::{Playground, ProtocolCard, bugs, open, protocols};
-use raft_playground::sim::Step;
+use raft_playground::playground::{Playground, open};
 
 use super::steps::{admin_verbs, verbs};
 

@@ -17,8 +17,8 @@ mod values;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
+use raft_playground::internals::playground::{ProtocolCard, protocols};
 use raft_playground::playground::view::View;
-use raft_playground::playground::{ProtocolCard, protocols};
 
 use crate::common::random::Random;
 use case::{Action, Case, Panic};

@@ -1,5 +1,7 @@
 //! Inputs that once caused a panic.
 
+use raft_playground::internals::methods::*;
+
 use super::case::assert_no_node_panicked;
 use crate::common::clusters::{advance, apply_all, cluster_after, protocols, script, start};
 

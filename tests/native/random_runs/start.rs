@@ -1,7 +1,9 @@
 //! Random settings, including `given` states that no real cluster could reach.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::{ProtocolCard, bugs, validate};
+use raft_playground::playground::open;
 use raft_playground::playground::settings::Settings;
-use raft_playground::playground::{ProtocolCard, bugs, open, validate};
 
 use super::values;
 use crate::common::random::Random;

@@ -1,9 +1,12 @@
 //! Writes random steps that a cluster is likely to accept.
 
-use raft_playground::playground::view::{OptionCard, View};
-use raft_playground::playground::{Playground, ProtocolCard, bugs};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::OptionCard;
+use raft_playground::internals::playground::{ProtocolCard, bugs};
+use raft_playground::internals::sim::{Roles, Step};
+use raft_playground::playground::Playground;
+use raft_playground::playground::view::View;
 use raft_playground::protocol::{AdminCommand, Bug};
-use raft_playground::sim::{Roles, Step};
 
 use super::values;
 use crate::common::random::Random;

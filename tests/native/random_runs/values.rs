@@ -1,6 +1,7 @@
 //! Random operands of steps and settings. Most are ordinary, so that runs make progress, and some are at their limits.
 
-use raft_playground::playground::view::{OptionCard, View};
+use raft_playground::internals::playground::view::OptionCard;
+use raft_playground::playground::view::View;
 use raft_playground::protocol::Bug;
 use raft_playground::protocol::view::Kind;
 
@@ -89,6 +90,7 @@ pub(super) fn option_value(random: &mut Random, option: &OptionCard) -> String {
         Kind::Word(words) => random.choose(words),
         // Only `priority` is of this kind.
         Kind::Text => return format!("{}={} {}=1", node(random, 3), number(random), node(random, 16)),
+        kind => panic!("add random values of {kind:?}"),
     };
     value.to_string()
 }

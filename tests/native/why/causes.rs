@@ -1,8 +1,9 @@
 //! The events that led to a moment really did: they are in order, and without one of them the result would be
 //! different.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::explain::LINKS;
 use raft_playground::playground::Playground;
-use raft_playground::playground::explain::LINKS;
 use raft_playground::playground::view::View;
 use raft_playground::scenario::shipped;
 use raft_playground::types::Span;

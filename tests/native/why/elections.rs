@@ -1,5 +1,6 @@
 //! Which nodes would win an election.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::scenario::shipped;
 

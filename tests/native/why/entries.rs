@@ -1,5 +1,6 @@
 //! The claims about an entry, and whether their schedules and repairs work.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::view::View;
 use raft_playground::types::Span;
 use serde_json::json;

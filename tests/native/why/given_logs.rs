@@ -3,12 +3,15 @@
 
 use std::collections::BTreeMap;
 
-use raft_playground::exercise::{AnswerForm, Exercise, ExerciseKind, ExerciseNode, ExerciseQuestion, solver};
+use raft_playground::internals::exercise::{
+    AnswerForm, Exercise, ExerciseKind, ExerciseNode, ExerciseQuestion, solver,
+};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::Choice;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Explained;
 use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::Value;
-use raft_playground::scenario::Choice;
 use raft_playground::types::NodeId;
 
 use crate::common::cli::{empty_folder, output_of, run, write_file};
@@ -281,63 +284,17 @@ fn with_default_terms(logs: &[Log], script: &str) -> Playground {
 }
 
 #[test]
-fn a_run_with_impossible_terms_keeps_the_claims_of_0_1_5_that_are_true() {
+fn a_run_with_impossible_terms_has_no_guarantee() {
     let logs = [vec![1, 3], vec![1], vec![1]];
 
     let beyond_the_given_terms = with_default_terms(&logs, "isolate n3; timeout n1; settle; put c1 x 1; settle");
-    for (question, kind) in [
-        ("entry 2", "impossible-start"),
-        ("entry 2", "never-overwritten"),
-        ("entry 3", "rule"),
-        ("node n2", "rule"),
-        ("refusal n2", "rule"),
-    ] {
-        assert!(has_claim(&beyond_the_given_terms, question, kind), "{question}: {kind}");
-    }
+    assert!(has_claim(&beyond_the_given_terms, "entry 2", "impossible-start"));
+    assert!(has_claim(&beyond_the_given_terms, "entry 2", "no-guarantee"));
 
     // n2 commits its entry 2 in term 2, but n1 can still win with its entry of term 3.
     let in_an_earlier_term = with_default_terms(&logs, "isolate n1; timeout n2; settle; expect commit n2 = 2");
-    assert!(has_claim(&in_an_earlier_term, "entry 2", "rule"));
     assert!(has_claim(&in_an_earlier_term, "entry 2", "can-be-overwritten"));
     assert!(!has_claim(&in_an_earlier_term, "entry 2", "never-overwritten"));
-    assert!(has_claim(&in_an_earlier_term, "entry 1", "never-overwritten"), "every node has it");
-}
-
-#[test]
-fn an_entry_that_is_never_overwritten_despite_impossible_terms_stays() {
-    let runs = std::env::var("STATES").map_or(60, |text| text.parse().unwrap());
-    let mut promises = 0;
-    for seed in 0..runs {
-        let mut random = Random::new(seed);
-        let count = 3 + random.below(3);
-        let mut run = with_default_terms(&random_logs(&mut random, count, 5), "at 0ms");
-        if !has_claim(&run, "entry 1", "impossible-start") {
-            continue;
-        }
-        // The index and the term of each entry, and the latest term at the time of the promise.
-        let mut promised: Vec<(u64, u64, u64)> = Vec::new();
-        for _ in 0..250 {
-            if run.apply(&random_step(&mut random, &run.view(Some(1)))).is_err() {
-                continue;
-            }
-            let view = run.view(Some(1));
-            let term_of = |card: &NodeCard| card.node.epoch.as_ref().map_or(0, |epoch| epoch.number);
-            for &(index, term, promised_in) in &promised {
-                for card in view.nodes.iter().filter(|card| card.is_leader() && term_of(card) > promised_in) {
-                    assert_eq!(term_at(card, index), Some(term), "seed {seed}: entry {index} of {}", card.id);
-                }
-            }
-
-            let slots = view.nodes.iter().flat_map(|card| &card.node.slots);
-            let Some(last) = slots.filter(|slot| slot.committed).max_by_key(|slot| slot.index) else { continue };
-            let is_new = promised.iter().all(|(index, ..)| *index != last.index);
-            if is_new && has_claim(&run, &format!("entry {}", last.index), "never-overwritten") {
-                promised.push((last.index, last.epoch.number, view.nodes.iter().map(term_of).max().unwrap()));
-            }
-        }
-        promises += promised.len() as u64;
-    }
-    assert!(promises > runs / 10, "{promises}");
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod openings;
 mod oracle;
 mod transcripts;
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Answer, Claim};
 use raft_playground::playground::view::View;

@@ -1,5 +1,6 @@
 //! Which kinds of claims an answer opens with, which it leaves out, and which are details.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Claim;
 

@@ -26,6 +26,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Explained;
 use raft_playground::scenario::{Failure, Scenario};

@@ -5,8 +5,8 @@ import { findInRust, plainMessages } from '../rust-words.mjs';
 /** @import { Message } from '../po-files.mjs' */
 /** @import { ProtocolCard } from '../../../www/core/model/types.js' */
 
-const TIMER_FILES = ['src/raft/timer.rs', 'src/protocols/multi_paxos/mod.rs', 'src/node/context.rs'];
-/** For each `error_kind` of src/kv.rs, the label that has its English. */
+const TIMER_FILES = ['src/raft/timer.rs', 'src/protocols/multi_paxos/timer.rs', 'src/node/context.rs'];
+/** For each `error_kind` of src/kv/mod.rs, the label that has its English. */
 const ERROR_LABELS = { exists: 'label.key-exists', missing: 'label.key-not-found' };
 
 /**

@@ -1,4 +1,4 @@
-// What a key or a value may contain. Rust decides, in src/kv.rs and src/addons/room/writes.rs. A form checks the same
+// What a key or a value may contain. Rust decides, in src/kv/ and src/addons/room/writes.rs. A form checks the same
 // rules first, so that it can say in the reader's language what is wrong.
 
 export const MAX_WORD_BYTES = 64;

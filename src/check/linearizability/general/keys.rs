@@ -35,7 +35,6 @@ pub(in crate::check::linearizability) enum LastKey {
     /// All that the limit allows, which saves starting over.
     GetsAllSteps,
     /// Its usual share. This is for attempts in which two searches take turns, so that neither delays the other.
-    #[cfg_attr(not(feature = "histories"), allow(dead_code, reason = "only `store.rs` runs two searches"))]
     GetsItsShare,
 }
 

@@ -38,6 +38,7 @@ use tester::Scope;
 
 /// The verdict on a history. Requests are given by their places in it.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Judgement {
     /// One server could have given all answers.
     Linearizable {

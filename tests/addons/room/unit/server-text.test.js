@@ -31,17 +31,17 @@ test('a step that the simulation rejects is translated as on the stage', needs('
   assert.equal(errorText(error, german), 'n1 ist schon Leader');
 });
 
-for (const [what, errorKind] of [
+for (const [description, errorKind] of [
   ['without a kind', undefined],
-  ['from a later release', { kind: 'room.new-rule', values: {} }],
+  ['of an unknown kind', { kind: 'room.new-rule', values: {} }],
 ]) {
-  test(`an error ${what} stays English`, async (t) => {
+  test(`an error ${description} stays English`, async (t) => {
     const error = await rejectionBy(t, { error: 'this question is closed', errorKind });
     assert.equal(errorText(error, german), 'this question is closed');
   });
 }
 
-test('a message without a kind stays English', () => {
+test('a message without kinds stays English', () => {
   const message = { at: 0, from: 'n1', to: 'n2', text: 'Ping: term 1', fate: 'on its way' };
   assert.deepEqual(messageCells(message, 'de').slice(1), ['n1 → n2', 'Ping: term 1', 'on its way']);
 });

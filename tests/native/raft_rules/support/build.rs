@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use raft_playground::internals::methods::*;
 use raft_playground::kv::{Command, Request};
 use raft_playground::protocol::{AdminCommand, Durable};
 use raft_playground::raft::{

@@ -63,7 +63,7 @@ impl Node {
     pub(crate) fn handle(&mut self, input: Input<Raft>) -> EffectList {
         let mut out = Effects::default();
         self.raft.handle(&self.config, input, &mut out);
-        out.as_slice().to_vec()
+        out.drain().collect()
     }
 
     /// Passes an input to the node and flushes its writes.
@@ -138,7 +138,7 @@ impl Node {
     pub(crate) fn restart(&mut self) -> EffectList {
         let mut out = Effects::default();
         self.raft = Raft::from_disk(self.id, &self.config, &self.disk, &mut out);
-        out.as_slice().to_vec()
+        out.drain().collect()
     }
 
     pub(crate) fn view(&self) -> NodeView {

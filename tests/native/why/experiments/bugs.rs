@@ -1,6 +1,8 @@
 //! For each bug of the catalog, the answer about a run that it has harmed says what the bug is and what it did there.
 
-use raft_playground::playground::{Playground, bugs};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::bugs;
+use raft_playground::playground::Playground;
 use raft_playground::scenario::Scenario;
 
 use super::judge::{Baseline, flaws, report};

@@ -11,9 +11,11 @@ mod planted;
 mod random_runs;
 mod trace;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::scenario::Ask;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Claim, Explained};
-use raft_playground::scenario::{Ask, Failure, Scenario};
+use raft_playground::scenario::{Failure, Scenario};
 use raft_playground::types::Span;
 
 use super::sentences;

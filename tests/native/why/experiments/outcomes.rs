@@ -1,9 +1,10 @@
 //! The outcomes of `docs/why/method.md`, read from a trace. Nothing here asks "Why?".
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::LastAnswer;
 use raft_playground::kv::{Command, Outcome};
 use raft_playground::protocol::view::Kind;
-use raft_playground::sim::LastAnswer;
 use raft_playground::types::{ClientId, NodeId, Span, Spread, Time};
 
 use super::trace::{Look, Trace};

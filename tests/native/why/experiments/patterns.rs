@@ -11,6 +11,7 @@
 //! | `$REST` | all nodes but `$F` and `$G` |
 //! | `$X`, `$N` | any node; the next free number |
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::timeline::Moment;
 use raft_playground::playground::{Playground, open};
 use raft_playground::types::{NodeId, Process, Span, Time};

@@ -4,7 +4,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_playground::sim::faults;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::faults;
 use raft_playground::types::{Span, Time};
 use rayon::prelude::*;
 

@@ -1,11 +1,12 @@
 //! Plays a run as a user would, and keeps what its views show.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::Roles;
 use raft_playground::playground::settings::Settings;
 use raft_playground::playground::timeline::Moment;
 use raft_playground::playground::view::{NodeCard, RunningRequest, View};
 use raft_playground::playground::{Playground, open};
 use raft_playground::protocol::view::RoleMark;
-use raft_playground::sim::Roles;
 use raft_playground::types::{NodeId, NodeSet, Span, Time};
 
 /// A node leads in an epoch. The order is that of the epochs.

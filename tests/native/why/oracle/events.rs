@@ -5,8 +5,10 @@
 
 use std::rc::Rc;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::Message;
 use raft_playground::playground::timeline::LoggedEvent;
-use raft_playground::playground::view::{Message, View};
+use raft_playground::playground::view::View;
 use raft_playground::rng::Ratio;
 use raft_playground::types::{MessageId, NodeId, NodeSet, Process, Span, Spread};
 

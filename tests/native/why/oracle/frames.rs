@@ -2,8 +2,10 @@
 
 use std::rc::Rc;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::{Message, Transition};
 use raft_playground::playground::timeline::LoggedEvent;
-use raft_playground::playground::view::{Message, Transition, View};
+use raft_playground::playground::view::View;
 use raft_playground::types::{NodeId, NodeSet, Process, Time};
 
 use super::history::{History, text_of};

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Claim;
 use raft_playground::playground::timeline::{LoggedEvent, Moment};

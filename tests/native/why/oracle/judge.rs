@@ -4,13 +4,14 @@ use std::borrow::Cow;
 use std::fmt::Debug;
 use std::str::FromStr;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::Links;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::Value;
 use raft_playground::protocol::view::Shape;
-use raft_playground::sim::Links;
 use raft_playground::types::{MessageId, NodeId, NodeSet, Process};
 
 use super::forgeries::Forgeries;

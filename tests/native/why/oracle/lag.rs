@@ -1,5 +1,6 @@
 //! Judges the claims about a node that lags behind, has caught up, or gets entries that it has already.
 
+use raft_playground::internals::methods::*;
 use raft_playground::types::{NodeId, Time};
 
 use super::frames::{Frame, covers, field, number_of};

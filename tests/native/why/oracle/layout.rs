@@ -1,5 +1,6 @@
 //! Judges an answer as a whole: its subject, the length of its main part, and its chain of events.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::Explained;
 use raft_playground::playground::view::NodeCard;
 use raft_playground::protocol::view::RoleMark;

@@ -2,8 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::WINDOW;
 use raft_playground::playground::Playground;
-use raft_playground::playground::view::{NodeCard, WINDOW};
+use raft_playground::playground::view::NodeCard;
 use raft_playground::protocol::Value;
 use raft_playground::types::{NodeId, NodeSet};
 

@@ -1,5 +1,6 @@
 //! Judges whether a general rule that an answer cites holds in the run, and has a bearing on it.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::view::NodeCard;
 use raft_playground::types::NodeId;
 

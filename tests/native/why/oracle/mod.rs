@@ -31,6 +31,10 @@ mod words;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::rng::{Purpose, Rng};
+use raft_playground::internals::search::SwarmConfig;
+use raft_playground::internals::sim::faults::{self, FaultConfig};
 use raft_playground::node::Member;
 use raft_playground::playground::explain::Answer;
 use raft_playground::playground::{Playground, open};
@@ -39,9 +43,6 @@ use raft_playground::protocols::multi_paxos::MultiPaxos;
 use raft_playground::protocols::single_server::SingleServer;
 use raft_playground::protocols::{Eventual, TwoPhaseCommit, Viewstamped};
 use raft_playground::raft::Raft;
-use raft_playground::rng::{Purpose, Rng};
-use raft_playground::search::SwarmConfig;
-use raft_playground::sim::faults::{self, FaultConfig};
 use raft_playground::types::{Span, Time};
 
 use crate::common::clusters::{cluster, play, play_script, scenario};

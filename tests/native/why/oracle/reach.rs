@@ -1,5 +1,6 @@
 //! Judges the claims about whom a node reaches, and whether that is a majority.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::types::{NodeId, NodeSet};
 

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::Message;
 use raft_playground::playground::timeline::LoggedEvent;
-use raft_playground::playground::view::{Message, View};
+use raft_playground::playground::view::View;
 use raft_playground::protocol::Protocol;
 use raft_playground::types::{ClientId, MessageId, NodeId, NodeSet, Process, Span, Time};
 

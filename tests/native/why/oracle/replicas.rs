@@ -1,8 +1,10 @@
 //! Judges the claims about the fate of a Raft entry: who had it, how it was committed, or why it was discarded.
 
-use raft_playground::playground::view::{LostMessage, Message, NodeCard, View};
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::{LostMessage, Message};
+use raft_playground::internals::sim::LossReason;
+use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::protocol::view::Slot;
-use raft_playground::sim::LossReason;
 use raft_playground::types::{NodeId, NodeSet, Time};
 
 use super::frames::{Frame, covers, field, number_of};

@@ -1,5 +1,6 @@
 //! Judges the claims that sum up a request: how long it took, what it waited for, and which write it missed.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::types::{ClientId, NodeId, Span, Time};
 

@@ -1,5 +1,6 @@
 //! Judges the claims about the present state of nodes and clients.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::view::{MessageCard, NodeCard, RunningRequest};
 use raft_playground::protocol::Value;
 use raft_playground::protocol::view::{Peer, RoleMark, Shape, Slot, SlotKind, Tally};

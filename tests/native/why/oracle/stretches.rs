@@ -1,5 +1,6 @@
 //! Judges the claims about earlier events and about stretches of time.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::Claim;
 use raft_playground::playground::timeline::LoggedEvent;
 use raft_playground::types::{ClientId, MessageId, NodeId, Process, Span, Spread, Time};

@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use raft_playground::internals::playground::view::{LostMessage, Message};
+use raft_playground::internals::sim::LossReason;
 use raft_playground::playground::timeline::LoggedEvent;
-use raft_playground::playground::view::{LostMessage, Message, NodeCard, View};
-use raft_playground::sim::LossReason;
+use raft_playground::playground::view::{NodeCard, View};
 use raft_playground::types::{NodeId, Span, Time};
 
 use super::frames::Frame;

@@ -3,8 +3,10 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::view::Message;
 use raft_playground::playground::Playground;
-use raft_playground::playground::view::{Message, NodeCard};
+use raft_playground::playground::view::NodeCard;
 use raft_playground::types::{NodeId, NodeSet, Span, Time};
 
 use super::frames::{Frame, field, number_of};

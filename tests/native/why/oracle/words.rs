@@ -1,5 +1,7 @@
 //! Judges the wording of a claim: it promises nothing, has no empty value, and uses the words of its protocol.
 
+use raft_playground::internals::methods::*;
+
 use super::judge::Judge;
 
 /// What an empty value leaves in a sentence.

@@ -1,10 +1,11 @@
 //! The run that an answer is about, and the copies that the judge makes of it.
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::Roles;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Claim, Experiment};
 use raft_playground::playground::timeline::Moment;
-use raft_playground::sim::Roles;
 use raft_playground::types::{ClientId, NodeId, Time};
 
 use super::super::patterns::TypedStep;

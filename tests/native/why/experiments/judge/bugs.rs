@@ -1,9 +1,11 @@
 //! What an answer says about an injected bug. The judge does not see the breaches that the protocol reports. Instead,
 //! it takes single steps of the run again without the bug, and looks for a difference.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::playground::bugs;
+use raft_playground::playground::Playground;
 use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::playground::timeline::Moment;
-use raft_playground::playground::{Playground, bugs};
 use raft_playground::protocol::Value;
 use raft_playground::types::{NodeId, NodeSet};
 

@@ -1,6 +1,7 @@
 //! The outcome that an experiment improves on is really bad: in the run itself, or in a copy without the change.
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::types::{NodeId, Span, Time};
 

@@ -3,7 +3,8 @@
 //! The answer dates its subject, and marks each fault that is younger. A wrong date could hide a wrong mark, so the
 //! date is compared with the views of the run wherever they show it.
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::types::{NodeId, Time};
 

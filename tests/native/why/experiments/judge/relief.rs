@@ -2,7 +2,8 @@
 //!
 //! This starts from the subject of the answer, whichever good outcome the claim reports.
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::protocol::view::Slot;
 use raft_playground::types::{NodeId, Time};

@@ -1,6 +1,7 @@
 //! The script of an experiment ends as its claim says, at the stated times, and the good outcome lasts.
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::{Claim, Experiment};
 use raft_playground::types::{NodeId, Span, Time};
 

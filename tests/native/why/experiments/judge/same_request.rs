@@ -1,6 +1,7 @@
 //! A result about a request is about the one that the user asked about.
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::Claim;
 use raft_playground::types::Time;
 

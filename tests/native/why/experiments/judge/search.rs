@@ -1,5 +1,6 @@
 //! What an answer says about the search itself: how many schedules agree, and that it has found no cause.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::explain::{Claim, Explained};
 use raft_playground::types::Time;
 

@@ -1,7 +1,8 @@
 //! The script of an experiment differs from the run only as its claim says.
 
+use raft_playground::internals::methods::*;
+use raft_playground::internals::sim::Roles;
 use raft_playground::playground::explain::{Claim, Experiment, Explained};
-use raft_playground::sim::Roles;
 use raft_playground::types::{NodeId, Span, Time};
 
 use super::super::trace::Pace;

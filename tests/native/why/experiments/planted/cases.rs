@@ -26,6 +26,7 @@
 
 use std::fmt;
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 use raft_playground::playground::explain::Claim;
 use raft_playground::types::{Span, Time};

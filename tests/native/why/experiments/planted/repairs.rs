@@ -1,5 +1,6 @@
 //! How a user would undo a fault that is in force.
 
+use raft_playground::internals::methods::*;
 use raft_playground::playground::Playground;
 
 /// The steps that undo a recorded step. There are none for what cannot be undone, such as a wiped disk.

@@ -1,6 +1,7 @@
 //! Decides from views whether a run has gone wrong, and which question asks about that.
 
-use raft_playground::check::RequestRow;
+use raft_playground::internals::check::RequestRow;
+use raft_playground::internals::methods::*;
 use raft_playground::types::{ClientId, NodeId, Span, Time};
 
 use super::super::outcomes::{CALM, MAX_LAG, duration_of, has_succeeded, is_get, result_of};

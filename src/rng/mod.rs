@@ -4,7 +4,11 @@
 //! message. So if a user changes the past and crashes a node, messages between the other nodes still take as long as
 //! before.
 //!
-//! There are no floats, since they could differ between platforms. A probability is a `Ratio`.
+//! There are no floats, since they could differ between platforms. A probability is a [`Ratio`].
+
+pub(crate) mod generator;
+
+pub(crate) use generator::{Purpose, Rng};
 
 use std::fmt;
 use std::hash::Hasher;
@@ -12,87 +16,7 @@ use std::str::FromStr;
 
 use serde::{Serialize, Serializer};
 
-use crate::types::{Span, Spread, read_decimal};
-
-/// What a random number decides. Numbers with different purposes are independent.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[repr(u8)]
-#[doc(hidden)]
-pub enum Purpose {
-    /// How long a message takes to arrive.
-    Latency = 1,
-    /// Whether a message is lost.
-    Loss = 2,
-    /// Whether a message is duplicated.
-    Duplication = 3,
-    /// Whether a message can arrive out of order.
-    Reordering = 4,
-    /// How much later a message arrives that can arrive out of order.
-    Overtaking = 5,
-    /// When a timer fires.
-    Timer = 6,
-    /// How long a write takes to reach the disk.
-    Flush = 7,
-    /// How long a client waits before its next request.
-    Think = 8,
-    /// Which command a client sends.
-    Request = 9,
-    /// Which node a client sends its request to.
-    Target = 10,
-    /// How long a client waits before it retries a rejected request.
-    Backoff = 11,
-    /// Which faults happen in a random run.
-    Fault = 12,
-    /// How much of a write is on disk when the machine crashes during it.
-    Tear = 13,
-    /// Which step comes next when the model checker takes a random walk.
-    RandomWalk = 14,
-    /// What an exercise is about.
-    Exercise = 15,
-}
-
-/// The random number generator of a run.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-#[doc(hidden)]
-pub struct Rng {
-    seed: u64,
-}
-
-impl Rng {
-    /// The generator for a seed.
-    pub fn new(seed: u64) -> Self {
-        Rng { seed }
-    }
-
-    /// 64 random bits. The same seed, purpose and cause always give the same bits, on every platform and in every
-    /// version.
-    pub fn draw(self, purpose: Purpose, cause: [u64; 2]) -> u64 {
-        let start = self.seed ^ (purpose as u64).wrapping_mul(GOLDEN);
-        scramble(scramble(scramble(start).wrapping_add(cause[0])).wrapping_add(cause[1]))
-    }
-
-    /// A random integer from 0 to `bound - 1`. `bound` is at least 1.
-    pub fn below(self, purpose: Purpose, cause: [u64; 2], bound: u64) -> u64 {
-        // The high half of the product is almost uniform, since every bound is far below 2^64.
-        let product = u128::from(self.draw(purpose, cause)) * u128::from(bound);
-        u64::try_from(product >> 64).unwrap_or(0)
-    }
-
-    /// A random duration from `spread.min` to `spread.max`, inclusive.
-    pub fn within(self, purpose: Purpose, cause: [u64; 2], spread: Spread) -> Span {
-        let width = spread.max.0 - spread.min.0;
-        if width == 0 {
-            return spread.min;
-        }
-        Span(spread.min.0 + self.below(purpose, cause, width.saturating_add(1)))
-    }
-
-    /// True with the given probability.
-    pub fn happens(self, purpose: Purpose, cause: [u64; 2], ratio: Ratio) -> bool {
-        // Skips the computation for the most common case.
-        ratio.ppm > 0 && self.below(purpose, cause, 1_000_000) < u64::from(ratio.ppm)
-    }
-}
+use crate::types::read_decimal;
 
 const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
 
@@ -106,7 +30,6 @@ fn scramble(mut x: u64) -> u64 {
 
 /// A probability, in parts per million from 0 to 1,000,000. Its text is `5%` or `0.25%`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
-#[doc(hidden)]
 pub struct Ratio {
     ppm: u32,
 }
@@ -167,16 +90,15 @@ pub struct StableHasher {
     state: u64,
 }
 
-#[doc(hidden)]
 impl StableHasher {
     /// Adds one number to the hash.
-    pub fn fold(&mut self, word: u64) {
+    pub(crate) fn fold(&mut self, word: u64) {
         let mixed = (self.state ^ word).wrapping_mul(GOLDEN);
         self.state = (mixed ^ (mixed >> 32)).rotate_left(23);
     }
 
     /// The hash of one value.
-    pub fn of<T: std::hash::Hash + ?Sized>(value: &T) -> u64 {
+    pub(crate) fn of<T: std::hash::Hash + ?Sized>(value: &T) -> u64 {
         let mut hasher = StableHasher::default();
         value.hash(&mut hasher);
         hasher.finish()
@@ -231,6 +153,7 @@ impl Hasher for StableHasher {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::types::{Span, Spread};
 
     #[test]
     fn a_number_depends_only_on_seed_purpose_and_cause() {

@@ -25,6 +25,10 @@
 //! assert_eq!(store.apply(&Command::Get { key: "a".into() }), Ok(Some("val_1".into())));
 //! ```
 
+mod shown_keys;
+
+pub(crate) use shown_keys::ShownKeys;
+
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -35,23 +39,14 @@ use crate::rng::StableHasher;
 use crate::types::{ClientId, KeyMap, Text, unknown_name};
 
 /// The maximum length of a key or a value, in bytes.
-#[doc(hidden)]
-pub const MAX_TEXT: usize = 64;
+pub(crate) const MAX_TEXT: usize = 64;
 
 /// Checks a key or a value from a client.
 ///
 /// # Errors
 ///
 /// One sentence, if the text is not one word of at most [`MAX_TEXT`] bytes. `what` is its name there: `key` or `value`.
-///
-/// ```
-/// use raft_playground::kv::parse_word;
-///
-/// assert!(parse_word("key", "a").is_ok());
-/// assert_eq!(parse_word("key", "").unwrap_err(), "enter a one-word key");
-/// ```
-#[doc(hidden)]
-pub fn parse_word(what: &str, text: &str) -> Result<Text, String> {
+pub(crate) fn parse_word(what: &str, text: &str) -> Result<Text, String> {
     if text.is_empty() {
         return Err(format!("enter a one-word {what}"));
     }
@@ -67,6 +62,7 @@ pub fn parse_word(what: &str, text: &str) -> Result<Text, String> {
 
 /// A command for the store.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Command {
     /// Insert `value` under `key`, which must be absent unless the request [overwrites](Request::overwrites).
     Put {
@@ -90,21 +86,13 @@ pub enum Command {
     Noop,
 }
 
-#[doc(hidden)]
 impl Command {
     /// Reads a command from the words of its text: `put`, `a`, `val_7`.
     ///
     /// # Errors
     ///
     /// One sentence, if clients cannot send such a command.
-    ///
-    /// ```
-    /// use raft_playground::kv::Command;
-    ///
-    /// assert_eq!(Command::read(&["get", "a"]).map(|command| command.to_string()), Ok("get a".to_string()));
-    /// assert!(Command::read(&["put", "a"]).is_err());
-    /// ```
-    pub fn read(words: &[&str]) -> Result<Command, String> {
+    pub(crate) fn read(words: &[&str]) -> Result<Command, String> {
         Ok(match words {
             ["put", key, value] => Command::Put { key: parse_word("key", key)?, value: parse_word("value", value)? },
             ["get", key] => Command::Get { key: parse_word("key", key)? },
@@ -117,7 +105,7 @@ impl Command {
     }
 
     /// The name of the operation: `put`, `get`, `delete` or `noop`.
-    pub fn op(&self) -> &'static str {
+    pub(crate) fn op(&self) -> &'static str {
         match self {
             Command::Put { .. } => "put",
             Command::Get { .. } => "get",
@@ -127,7 +115,7 @@ impl Command {
     }
 
     /// The value of a `put`.
-    pub fn value(&self) -> Option<&Text> {
+    pub(crate) fn value(&self) -> Option<&Text> {
         match self {
             Command::Put { value, .. } => Some(value),
             _ => None,
@@ -135,7 +123,7 @@ impl Command {
     }
 
     /// The key that the command reads or changes, if any.
-    pub fn key(&self) -> Option<&Text> {
+    pub(crate) fn key(&self) -> Option<&Text> {
         match self {
             Command::Put { key, .. } | Command::Get { key } | Command::Delete { key } => Some(key),
             Command::Noop => None,
@@ -159,6 +147,7 @@ impl fmt::Display for Command {
 
 /// Why the store refused a command. Clients rely on these texts, so they never change.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
 pub enum KvError {
     /// A `put` of a key that exists, in a store that does not overwrite.
     KeyExists(Text),
@@ -181,8 +170,7 @@ impl std::error::Error for KvError {}
 pub type Outcome = Result<Option<Text>, KvError>;
 
 /// An outcome as text: `OK`, `"val_7"`, `key not found: a`.
-#[doc(hidden)]
-pub fn outcome_text(outcome: &Outcome) -> String {
+pub(crate) fn outcome_text(outcome: &Outcome) -> String {
     match outcome {
         Ok(None) => "OK".to_string(),
         Ok(Some(value)) => format!("\"{value}\""),
@@ -201,8 +189,7 @@ pub(crate) fn error_kind(outcome: &Outcome) -> &'static str {
 
 /// A command and its outcome in one line, for event lists: `PUT "a" = "val_7" -> OK`, `PUT "a" -> REJECTED (key
 /// exists)`, `GET "a" -> NOT FOUND`.
-#[doc(hidden)]
-pub fn schedule_text(command: &Command, outcome: &Outcome) -> String {
+pub(crate) fn schedule_text(command: &Command, outcome: &Outcome) -> String {
     match (command, outcome) {
         (Command::Put { key, value }, Ok(_)) => format!("PUT \"{key}\" = \"{value}\" -> OK"),
         (Command::Put { key, .. }, Err(_)) => format!("PUT \"{key}\" -> REJECTED (key exists)"),
@@ -216,6 +203,7 @@ pub fn schedule_text(command: &Command, outcome: &Outcome) -> String {
 
 /// How a `get` is answered. Except for [`Read::Local`], every way is linearizable.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
 pub enum Read {
     /// Through an entry in the log, like any other command.
     Log,
@@ -229,10 +217,9 @@ pub enum Read {
     Local,
 }
 
-#[doc(hidden)]
 impl Read {
     /// All ways to read, with their names in steps and settings.
-    pub const ALL: [(&'static str, Read); 5] = [
+    pub(crate) const ALL: [(&'static str, Read); 5] = [
         ("log", Read::Log),
         ("index", Read::Index),
         ("lease", Read::Lease),
@@ -241,7 +228,7 @@ impl Read {
     ];
 
     /// The names in [`Read::ALL`].
-    pub const NAMES: &'static [&'static str] = &["log", "index", "lease", "follower", "local"];
+    pub(crate) const NAMES: &'static [&'static str] = &["log", "index", "lease", "follower", "local"];
 }
 
 impl fmt::Display for Read {
@@ -436,22 +423,16 @@ impl Store {
     }
 }
 
-/// The keys of a store that a view must have. To copy all of them for each line would make a long script quadratic.
-#[derive(Clone, Copy, Debug)]
-#[doc(hidden)]
-#[non_exhaustive]
-pub enum ShownKeys<'a> {
-    /// The whole store.
-    All,
-    /// This key, if it exists.
-    Only(&'a Text),
-    /// No key.
-    None,
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_command_needs_all_its_words() {
+        assert_eq!(Command::read(&["get", "a"]).map(|command| command.to_string()), Ok("get a".to_string()));
+        assert!(Command::read(&["put", "a"]).is_err());
+        assert_eq!(parse_word("key", "").unwrap_err(), "enter a one-word key");
+    }
 
     fn run(script: &str) -> String {
         let mut store = Store::default();
