@@ -3,7 +3,7 @@ import { wordsOf } from '../../www/site/search/words.js';
 import { pageOf } from '../manual/manual.mjs';
 
 /** These pages mention nearly everything, but explain it to few readers. */
-const FOR_FEW = /\b(CHANGELOG|upgrading|ARCHITECTURE|CONTRIBUTING)[./]/;
+const FOR_FEW = /\b(CHANGELOG|stored-data|ARCHITECTURE|CONTRIBUTING)[./]/;
 const WEIGHTS = { forFew: 0.3, section: 1, introduction: 1.5 };
 
 /**
