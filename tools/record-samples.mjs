@@ -70,6 +70,9 @@ for (const [path, text] of files) {
   mkdirSync(dirname(`${folder}/${path}`), { recursive: true });
   writeFileSync(`${folder}/${path}`, text);
 }
-// The doctests name the directory, because `include_str!` can't search for it.
-writeFileSync('src/lib.rs', readFileSync('src/lib.rs', 'utf8').replace(/tests\/released\/\w+\/manual/g, folder));
+// The doctests name the directory, because `include_str!` can't search for it, and so does the list of the crate's
+// files.
+for (const file of ['src/lib.rs', 'tests/native/package.rs']) {
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/tests\/released\/\w+\/manual/g, folder));
+}
 console.log(`Wrote ${files.size} files to ${folder}/`);

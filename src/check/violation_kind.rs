@@ -1,7 +1,7 @@
 //! The kind and the values of a violation, by which the web app translates it.
 //!
-//! `Contradiction`, `Violation` and `ViolationCard` have no fields for them. So a check reports the kind to
-//! its context, and the checker keeps it until the violation is serialized.
+//! `Contradiction`, `Violation` and `ViolationCard` have no fields for them. So a check reports the kind to its
+//! context, and the checker keeps it until the violation is serialized.
 
 use std::cell::Cell;
 

@@ -68,7 +68,7 @@ pub struct KeyReport {
 }
 
 /// Checks the requests of a recorded run. `steps` limits the search for each key. Also returns the sentences of
-/// each key's `why`, for which that public type has no field.
+/// each key's `why`, for which that type has no field.
 pub(crate) fn check(run: &Playground, steps: u64) -> (LinearizabilityReport, Vec<Vec<Sentence>>) {
     let rows = run.requests();
     let mut history = History { requests: rows.iter().filter_map(|row| row.request()).collect() };

@@ -110,8 +110,7 @@ fn normal_options(Settings { protocol, sizes, .. }: &Settings) -> Result<Vec<Opt
 
 impl Playground {
     /// Answers a question about this moment, such as `leader`, `changes` or `entry n2 5`; see
-    /// [`explain`]. The answer considers the last 20,000 steps, and its experiments take up to 500,000
-    /// more.
+    /// [`explain`]. The answer considers the last 20,000 steps, and its experiments take up to 500,000 more.
     ///
     /// # Errors
     ///

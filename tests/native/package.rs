@@ -61,6 +61,7 @@ fn the_package_has_no_sources_of_the_page_or_of_tests() {
             "docs/scenarios.md",
             "docs/your-own-protocol/reference.md",
             "docs/your-own-protocol.md",
+            "tests/released/dd9743db/manual/docs/your-own-protocol.md",
             "www/site/pages/live-reload.js",
             "www/teaching/lecture/lectures/building_on_raft.toml",
             "www/teaching/lecture/lectures/how_raft_works.toml",

@@ -3,7 +3,7 @@
 //! A [`Question`] is a line of text: `leader`, `entry 5`, `refusal n3`, `client c1`. The answer consists of [`Claim`]s,
 //! each with a kind and values, and its sentences are made from them. They come from the protocol, from the recorded
 //! events, and from the state of machines and links. The first claim states the answer's [`Subject`]. If that is a
-//! problem, experiments find its causes. The `CausalPast` lists the events that led to it.
+//! problem, experiments find its causes. The [`CausalPast`] lists the events that led to it.
 //!
 //! An answer promises no progress. It says "never" only while the assumptions of the protocol hold, and "can" only with
 //! a schedule that shows it. `tests/native/why/oracle/` checks every kind of claim in runs with random faults.

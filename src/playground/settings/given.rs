@@ -1,7 +1,7 @@
 //! The parts of `given` beyond term, vote and log: `commit`, `members`, `snapshot`, and entries that change members.
 //!
-//! [`InitialDisk`] has no fields for them. So each of these is stored in its `slots` as a put whose key has a
-//! space, which no typed key has. Protocols never see them: they get an [`InitialState`].
+//! [`InitialDisk`] has no fields for them. So each of these is stored in its `slots` as a put whose key has a space,
+//! which no typed key has. Protocols never see them: they get an [`InitialState`].
 
 use std::cmp::Reverse;
 

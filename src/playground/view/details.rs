@@ -104,7 +104,7 @@ pub(crate) fn late_copy_receiver<P: Protocol>(cluster: &Cluster<P>) -> Option<No
     })
 }
 
-/// A view, with the facts for which that public type has no fields.
+/// A view, with the facts for which that type has no fields.
 #[derive(Clone)]
 #[non_exhaustive]
 pub(crate) struct DetailedView {

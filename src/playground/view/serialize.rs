@@ -1,6 +1,6 @@
 //! Serializes the parts of a view whose text stands for a command or the like, and adds its [`LabelContent`] and its
-//! [`Phrase`] as data. These types have no fields for that, so `derive` cannot do it.
-//! `src/typescript_tests.rs` declares the additions.
+//! [`Phrase`] as data. These types have no fields for that, so `derive` cannot do it. `src/typescript_tests.rs`
+//! declares the additions.
 
 use serde::ser::{Serialize, SerializeStruct, Serializer};
 
