@@ -5,12 +5,7 @@ import { findInRust, plainMessages } from '../rust-words.mjs';
 /** @import { Message } from '../po-files.mjs' */
 /** @import { OptionCard, ProtocolCard } from '../../../www/core/model/types.js' */
 
-const FACT_FILES = [
-  'src/sim/payload.rs',
-  'src/raft/show/*.rs',
-  'src/protocols/**/*.rs',
-  'src/node/message.rs',
-];
+const FACT_FILES = ['src/sim/payload.rs', 'src/raft/show/*.rs', 'src/protocols/**/*.rs', 'src/node/message.rs'];
 
 /** Such as `votedFor`, `AppendEntries` and `Raft §5.2`, which are the same in every language. */
 const FROM_A_PAPER = /^(?:[a-z]+[A-Z]\w*|[A-Z]\w*[A-Z]\w*|Raft §[\d.]+|)$/;
