@@ -15,7 +15,7 @@ use crate::kv::{Command, Request};
 use crate::metrics::Metrics;
 use crate::playground::explain::Candidacy;
 use crate::playground::settings::{Settings, SettingsError};
-use crate::playground::timeline::{Moment, PlayedLine, RecordedStep, Strip};
+use crate::playground::timeline::{Moment, PlayedLine, Strip};
 #[cfg(not(target_arch = "wasm32"))]
 use crate::playground::tla_trace::TlaTrace;
 use crate::playground::view::{Difference, MessageDetails, OptionCard, Transition, View};
@@ -109,7 +109,6 @@ expose! {
         fn retries(self: &Self) -> Vec<Retry>;
         fn rewind_to(self: &mut Self, when: Moment) -> Result<(), Refused>;
         fn rules(self: &Self) -> &[u64];
-        fn script(self: &Self) -> &[RecordedStep];
         fn seek(self: &mut Self, steps: u64) -> Result<(), Refused>;
         fn seek_moment(self: &mut Self, when: Moment) -> Result<(), Refused>;
         fn settings(self: &Self) -> &Settings;

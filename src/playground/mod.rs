@@ -284,7 +284,7 @@ impl Playground {
     }
 
     /// The recorded steps up to this moment.
-    pub(crate) fn script(&self) -> &[RecordedStep] {
+    pub fn script(&self) -> &[RecordedStep] {
         self.timeline.script()
     }
 

@@ -26,12 +26,13 @@ const STEPS_PER_RECORDED_STEP: u64 = 8;
 
 /// A step that a person or a script applied. The schedule's own steps are not recorded: a replay repeats them.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct RecordedStep {
     /// The moment at which it was applied.
     pub when: Moment,
     /// How many steps the run had had before.
     pub before: u64,
-    /// The step.
+    /// The step. Its `to_string()` is its text in a script, such as `crash n3`.
     pub step: Step,
 }
 

@@ -1,8 +1,8 @@
 //! Time travel: a run that goes back and forth in time and has branches.
 //!
 //! The simulation is deterministic, so the setup and the *recorded steps* describe a run completely. Recorded steps are
-//! those that a person or a script applied, each with its moment. `Timeline::script` returns them; they are also a
-//! bug report that anybody can replay.
+//! those that a person or a script applied, each with its moment. [`Playground::script`](super::Playground::script)
+//! returns them; they are also a bug report that anybody can replay.
 //!
 //! A `Timeline` keeps a snapshot of the run every few thousand steps. To seek a moment it restores the last snapshot
 //! before it and replays the steps from there. A step that is applied in the past starts a new branch; the original
@@ -32,11 +32,11 @@ pub(crate) use epoch_colors::EpochColor;
 pub(crate) use event_data::{ElectionReason, EventData, ReactionData, RefusalReason, SkipReason};
 // Only `story` needs these.
 pub(crate) use crate::check::RequestRow;
-pub(crate) use branch::{PlayedLine, RecordedStep};
+pub(crate) use branch::PlayedLine;
+pub use branch::RecordedStep;
 #[cfg(any(feature = "room", target_arch = "wasm32"))]
 pub(crate) use event_data::{MismatchReason, TimerName};
-pub use event_log::EventLine;
-pub use event_log::LoggedEvent;
+pub use event_log::{EventLine, LoggedEvent};
 pub(crate) use given_logs::GivenLogs;
 pub use moment::Moment;
 pub(crate) use observed_run::{ObservedRun, RunState};

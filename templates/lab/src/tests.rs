@@ -329,7 +329,6 @@ mod stage_7 {
 }
 
 mod stage_8 {
-    use raft_playground::internals::methods::PlaygroundMethods;
     use raft_playground::node::Member;
     use raft_playground::playground::add;
     use raft_playground::scenario::{Run, Scenario};
