@@ -3,8 +3,8 @@
 //
 // The JSON file beside each lecture has what the reader of its release made of the stories of its release: the scene of
 // the story at which each scene began, and the lecturer's own texts. Our captions and notes may change, so they come
-// from today's stories. www/test/split-scenes.json names the scenes into which a scene of a release was split later. The
-// lecturer's questions are listed without their position `after`, which changes when a story gets more scenes.
+// from today's stories. www/test/split-scenes.json names the scenes into which a scene of a release was split later.
+// The lecturer's questions are listed without their position `after`, which changes when a story gets more scenes.
 // `slide` has the lines, note, diagram and answer of a slide, and `unasked` the scenes whose questions the lecturer has
 // removed.
 
