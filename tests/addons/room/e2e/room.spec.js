@@ -429,8 +429,8 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight']) await tree.press(key);
     await expect(detail).toContainText(/mean [\d.]+ ms, standard deviation [\d.]+ [mµ]s/);
     await expect(tree.locator('[aria-level="3"]')).toHaveText([/k5/, /k4/, /k3/, /k2/]);
-    await expect(rows.filter({ hasText: 'k5' })).toHaveCSS('font-weight', '700');
-    await expect(rows.filter({ hasText: 'k4' })).toHaveCSS('font-weight', '400');
+    await expect(rows.filter({ hasText: 'k5=v' })).toHaveCSS('font-weight', '700');
+    await expect(rows.filter({ hasText: 'k4=v' })).toHaveCSS('font-weight', '400');
     await tree.press('ArrowDown');
     await expect(page.getByRole('region', { name: 'Messages' })).toContainText(
       /request: k5=v[^]*AppendEntries[^]*answer/,
