@@ -132,7 +132,6 @@ expose! {
         fn record(self: &mut Self);
         fn replay_check(self: &Self) -> Option<ReplayCheck>;
         fn restart_goal(self: &mut Self) -> Result<(), Refused>;
-        fn saved_branches(self: &Self) -> Vec<(String, Scenario)>;
         fn script_position(self: &Self) -> ScriptPosition;
         fn seek_to(self: &mut Self, target: SeekTarget) -> Result<bool, Refused>;
         fn show_solution(self: &mut Self) -> Result<(), Refused>;

@@ -30,6 +30,8 @@ pub(crate) mod past_steps;
 pub(crate) mod registry;
 #[cfg(all(feature = "room", not(target_arch = "wasm32")))]
 pub(crate) mod request_trace;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod saved;
 mod set_by_name;
 pub mod settings;
 pub(crate) mod submission;

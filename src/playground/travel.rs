@@ -117,6 +117,18 @@ impl Playground {
         self.timeline.undo_from(first)
     }
 
+    /// The first step that a person has applied on this branch, even if it lies in the future.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn first_step_by_hand(&self) -> Option<&super::timeline::RecordedStep> {
+        self.timeline.first_step_by_hand()
+    }
+
+    /// Changes the branches as a step would, for an action that has no step in this cluster.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn pass(&mut self) {
+        self.timeline.pass();
+    }
+
     /// Goes back to an earlier moment on a new branch, where the run can go on in another way.
     ///
     /// # Errors

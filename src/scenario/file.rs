@@ -260,9 +260,18 @@ fn syntax_error(source: &str, error: &toml::de::Error) -> ReadError {
     let span = error.span().or_else(line_with_most_dots).unwrap_or(0..0);
 
     let message = error.message();
-    let advice =
-        misspelt_header(source, span.clone(), message).or_else(|| unknown_escape(source, span.clone(), message));
+    let advice = misspelt_header(source, span.clone(), message)
+        .or_else(|| unknown_escape(source, span.clone(), message))
+        .or_else(|| cut_off_text(source, &span, message));
     ReadError { is_syntax: advice.is_none(), error: ScenarioError::at(source, span, advice.unwrap_or(message)) }
+}
+
+/// Advice for a file that ends inside a text of several lines, which is usually its script.
+fn cut_off_text(source: &str, span: &Range<usize>, message: &str) -> Option<&'static str> {
+    let is_at_end = span.end >= source.trim_end().len();
+    let advice =
+        "the file ends before the three quotes that close a text: add them, or get the file again if it is cut off";
+    (is_at_end && message.starts_with("invalid multi-line")).then_some(advice)
 }
 
 /// An entry with the places of its name and its value in the file.

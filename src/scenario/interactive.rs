@@ -3,7 +3,7 @@
 
 use serde::Serialize;
 
-use crate::playground::timeline::{BranchScript, Moment, PlayedLine, RecordedStep};
+use crate::playground::timeline::{BranchScript, PlayedLine, RecordedStep};
 use crate::scenario::format::copy_rules;
 use crate::scenario::run_state::Stopped;
 use crate::scenario::{
@@ -36,6 +36,22 @@ pub struct Story {
     pub story: String,
     /// The lines of the script.
     pub lines: Vec<String>,
+}
+
+/// A script with the steps of the user among its lines.
+#[derive(Default)]
+pub(super) struct MergedScript {
+    lines: Vec<Line>,
+    /// The indexes of the lines that are steps of the user.
+    pub(super) by_hand: Vec<usize>,
+}
+
+impl MergedScript {
+    fn add_step_by_hand(&mut self, recorded: &RecordedStep) {
+        self.by_hand.push(self.lines.len());
+        let action = ScriptAction::Step(recorded.step.clone());
+        self.lines.push(Line { wait: Some(Wait::At(recorded.when)), action: Some(action) });
+    }
 }
 
 impl Run {
@@ -143,68 +159,54 @@ impl Run {
 
     /// The run as a scenario that opens at the current moment. It has all steps so far, and the rest of the script.
     pub fn saved(&self) -> Scenario {
-        let branch = self.cluster.branch_script(self.cluster.current_branch()).expect("the current branch exists");
-        let saved = self.scenario_of(branch, self.cluster.exact_moment());
+        let original = self.scenario();
         // If the script is over, the run ends here, so its hash is known.
         let is_over = self.cluster.is_live() && self.next_line_index() == self.scenario().script.len();
         let length = is_over.then(|| self.cluster.moment());
         let hash = is_over.then(|| self.cluster.hash());
-        Scenario { opens_hash: Some(self.cluster.hash()), length, hash, ..saved }
-    }
-
-    /// Every branch as a scenario, with its name. The current branch opens at the current moment, the others at their
-    /// ends.
-    pub(crate) fn saved_branches(&self) -> Vec<(String, Scenario)> {
-        let mut saved = Vec::new();
-        for card in self.cluster.branches() {
-            let Ok(branch) = self.cluster.branch_script(card.id) else { continue };
-            let scenario = if card.current { self.saved() } else { self.scenario_of(branch, branch.end) };
-            saved.push((card.name, scenario));
+        Scenario {
+            title: original.title.clone(),
+            story: original.story.clone(),
+            settings: self.cluster.settings().clone(),
+            opens_at: Some(self.cluster.exact_moment()),
+            opens_hash: Some(self.cluster.hash()),
+            length,
+            hash,
+            script: self.merged_script().lines,
         }
-        saved
     }
 
-    /// A branch as a scenario: the lines that were played and the steps that the user took, merged in the order in
-    /// which they happened, and then the lines that have not been played yet.
-    fn scenario_of(&self, branch: BranchScript<'_>, opens_at: Moment) -> Scenario {
-        let BranchScript { script, played_lines, scenario, .. } = branch;
-        let original = &self.scenarios[scenario];
+    /// The current branch as a script: the lines that were played and the steps that the user took, merged in the order
+    /// in which they happened, and then the lines that have not been played yet.
+    pub(super) fn merged_script(&self) -> MergedScript {
+        let branch = self.cluster.branch_script(self.cluster.current_branch()).expect("the current branch exists");
+        let BranchScript { script, played_lines, .. } = branch;
+        let original = self.scenario();
         let mut by_hand = script.iter().filter(|recorded| !PlayedLine::any_includes(played_lines, recorded)).peekable();
-        let timed_line = |recorded: &RecordedStep| Line {
-            wait: Some(Wait::At(recorded.when)),
-            action: Some(ScriptAction::Step(recorded.step.clone())),
-        };
 
-        let mut lines = Vec::new();
+        let mut merged = MergedScript::default();
         for played in played_lines {
             while let Some(recorded) = by_hand.next_if(|recorded| recorded.before < played.from) {
-                lines.push(timed_line(recorded));
+                merged.add_step_by_hand(recorded);
             }
             let Some(written) = original.script.get(played.line) else { continue };
             match written.action {
                 // Otherwise the saved run would rest here.
                 Some(ScriptAction::Goal(GoalLine::Solution)) => {}
                 Some(ScriptAction::ByRole(_)) => {
-                    lines.extend(with_nodes(written, script.iter().filter(|recorded| played.includes(recorded))));
+                    let steps = script.iter().filter(|recorded| played.includes(recorded));
+                    merged.lines.extend(with_nodes(written, steps));
                 }
-                _ => lines.push(written.clone()),
+                _ => merged.lines.push(written.clone()),
             }
         }
-        lines.extend(by_hand.map(timed_line));
+        for recorded in by_hand {
+            merged.add_step_by_hand(recorded);
+        }
 
         let first_unplayed = played_lines.last().map_or(0, |played| played.line + 1);
-        lines.extend(original.script.iter().skip(first_unplayed).cloned());
-
-        Scenario {
-            title: original.title.clone(),
-            story: original.story.clone(),
-            settings: self.cluster.settings().clone(),
-            opens_at: Some(opens_at),
-            opens_hash: None,
-            length: None,
-            hash: None,
-            script: lines,
-        }
+        merged.lines.extend(original.script.iter().skip(first_unplayed).cloned());
+        merged
     }
 
     /// Plays another scenario to the moment at which it opens, and adds it as a branch. Both must start in the same

@@ -68,6 +68,8 @@ mod pointers;
 mod roles;
 pub(crate) mod run;
 pub(crate) mod run_state;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod saved;
 mod seek;
 mod tidy;
 mod trial;

@@ -17,6 +17,8 @@ pub enum SeekTarget {
     Story,
     /// The end of the next scene: plays the script up to the next `say`, or to its end.
     Scene,
+    /// The moment after the line of the script with this index, or else the one at which the script stops.
+    PastLine(usize),
     /// The key event before the current moment, or the start.
     PreviousKeyEvent,
     /// The next key event.

@@ -135,6 +135,7 @@ impl Run {
                 SeekTarget::Event => self.seek_event(seek),
                 SeekTarget::Story => self.seek_story(seek),
                 SeekTarget::Scene => self.seek_scene(seek),
+                SeekTarget::PastLine(line) => self.seek_past_line(line),
                 SeekTarget::NextKeyEvent => self.advance_to_next_key_event(seek)?,
                 SeekTarget::Until(until) => self.seek_until(seek, until)?,
                 // These were replaced or finished above.
@@ -237,6 +238,15 @@ impl Run {
         }
         seek.count += 1;
         (self.step_or_stop(Time::END) == StepOutcome::Nothing).then_some(true)
+    }
+
+    /// Plays up to and including a line.
+    fn seek_past_line(&mut self, line: usize) -> Option<bool> {
+        if self.next_line_index() > line {
+            return Some(true);
+        }
+        let has_stopped = self.next_line().is_none() || self.failure().is_some();
+        (has_stopped || self.step_or_stop(Time::END) == StepOutcome::Nothing).then_some(false)
     }
 
     /// Repeats [`Run::seek_event`] until the event list has a new line that is more than a detail.

@@ -1,6 +1,6 @@
 /** The moment to go to; see `Playground.start_seek`. */
 export type SeekTarget =
-  'event' | 'story' | 'scene' | 'previous_key_event' | 'next_key_event' | 'steps' | 'time' | 'until';
+  'event' | 'story' | 'scene' | 'past_line' | 'previous_key_event' | 'next_key_event' | 'steps' | 'time' | 'until';
 
 /** What a client can do with the store. */
 export type Operation = 'put' | 'get' | 'delete';

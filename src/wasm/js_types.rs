@@ -29,9 +29,6 @@ extern "C" {
     /// The entries of a scenario file.
     #[wasm_bindgen(typescript_type = "ScenarioEntry[]")]
     pub type JsEntries;
-    /// Branches as scenario files.
-    #[wasm_bindgen(typescript_type = "[name: string, text: string][]")]
-    pub type JsSavedBranches;
     /// The texts of a scenario.
     #[wasm_bindgen(typescript_type = "Story")]
     pub type JsStory;

@@ -23,6 +23,7 @@ mod js_types;
 mod limits;
 mod outline;
 mod questions;
+mod saved;
 mod scenes;
 mod seek;
 #[cfg(feature = "histories")]
@@ -54,6 +55,7 @@ use crate::playground::view::ViolationCard;
 use crate::playground::{self, Submission};
 use crate::protocol::Refusal;
 use crate::protocol::view::Phrase;
+use crate::scenario::saved::RunRestoration;
 use crate::scenario::{ReplayCheck, Run, Scenario, SeekTarget};
 use crate::types::Span;
 use convert::{
@@ -70,6 +72,8 @@ pub struct Playground {
     checked: u64,
     /// Whether `open` has started a seek that has neither ended nor been replaced.
     is_opening: bool,
+    /// The replay that `restore` has begun, until it is complete.
+    restoration: Option<RunRestoration>,
     /// Where `read_steps` has stopped.
     reader: Option<StepReader>,
     /// The same for [`Playground::step_sayings`].
@@ -203,16 +207,6 @@ impl Playground {
         self.run.import_run(other.run, name).map_err(refuse)
     }
 
-    /// Every branch as a scenario file, each as `[name, text]`. The current branch opens at the current moment.
-    #[must_use]
-    pub fn saved_branches(&self) -> JsSavedBranches {
-        let saved = js_sys::Array::new();
-        for (name, scenario) in self.run.saved_branches() {
-            saved.push(&js_sys::Array::of2(&name.into(), &scenario.to_string().into()));
-        }
-        saved.unchecked_into()
-    }
-
     /// The title, the story and the script of the scenario.
     ///
     /// # Errors
@@ -330,6 +324,7 @@ impl Playground {
             run,
             checked: 0,
             is_opening: false,
+            restoration: None,
             reader: None,
             caption_reader: None,
             event_cursor: EventCursor::default(),

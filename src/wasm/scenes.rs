@@ -4,7 +4,8 @@
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, micros, plain, refuse, text};
-use crate::playground::timeline::Future;
+use crate::playground::timeline::{Future, Moment};
+use crate::scenario::Run;
 use crate::story::script_scenes::ScenePointers;
 use crate::story::step_captions::CaptionReader;
 use crate::story::step_summary::summarize_step;
@@ -101,7 +102,7 @@ impl Playground {
     pub fn cut_future(&mut self, extent: &str, memory: Option<JsMemory>) -> Result<JsScene, JsError> {
         let extent = match extent {
             // The scenes of a run in which nobody has acted keep their numbers.
-            "news" if self.run.can_undo_action() => Extent::Burst,
+            "news" if self.run.cluster().steps_by_hand().next().is_some() => Extent::Burst,
             "news" => Extent::News,
             "opening" => Extent::Opening,
             "round" => Extent::Round,
@@ -148,12 +149,46 @@ impl Playground {
         plain(&self.run.cluster().count_writes())
     }
 
-    /// For the web app; not a stable interface. Whether `undo_action` has anything to undo.
-    pub fn can_undo_action(&self) -> bool {
-        self.run.can_undo_action()
+    /// For the stage; not a stable interface. A new run of the current branch's scenario.
+    ///
+    /// # Errors
+    ///
+    /// None: this run has started with the same settings.
+    pub fn copy_from_start(&self) -> Result<Playground, JsError> {
+        Ok(Playground::with_run(Run::new(self.run.scenario()).map_err(refuse)?))
     }
 
-    /// For the web app; not a stable interface. Like `undo`, but for all steps of an action, also in a saved run.
+    /// For the stage; not a stable interface. How many steps the current branch has before the user's first one.
+    #[must_use]
+    pub fn steps_before_change(&self) -> Option<f64> {
+        #[allow(clippy::cast_precision_loss)]
+        self.run.cluster().first_step_by_hand().map(|recorded| recorded.before as f64)
+    }
+
+    /// For the web app; not a stable interface. Whether the current branch is the scenario that was opened, without a
+    /// step of the user.
+    #[must_use]
+    pub fn is_unchanged(&self) -> bool {
+        self.run.is_unchanged()
+    }
+
+    /// For comparisons; not a stable interface. Changes the branches as a step would, for an action that has no step in
+    /// this cluster.
+    pub fn pass(&mut self) {
+        self.run.cluster_mut().pass();
+    }
+
+    /// For comparisons; not a stable interface. Like `undo`, but to the moment with this number of steps and this time.
+    ///
+    /// # Errors
+    ///
+    /// If the run has no such moment.
+    pub fn undo_to(&mut self, steps: f64, at: f64) -> Result<(), JsError> {
+        let moment = Moment { at: Time(micros(at)?.0), steps: Some(micros(steps)?.0) };
+        self.run.cluster_mut().rewind_to(moment).map_err(refuse)
+    }
+
+    /// For the web app; not a stable interface. Like `undo`, but for all steps of an action.
     ///
     /// # Errors
     ///

@@ -23,8 +23,8 @@ extern "C" {
 
 #[wasm_bindgen]
 impl Playground {
-    /// Starts to seek; `continue_seek` does the work. `value` is a number of steps for `steps`, and a time in
-    /// microseconds for `time` and `until`. See [`SeekTarget`].
+    /// Starts to seek; `continue_seek` does the work. `value` is a number of steps for `steps`, an index for
+    /// `past_line`, and a time in microseconds for `time` and `until`. See [`SeekTarget`].
     ///
     /// # Errors
     ///
@@ -37,6 +37,7 @@ impl Playground {
             "event" => SeekTarget::Event,
             "story" => SeekTarget::Story,
             "scene" => SeekTarget::Scene,
+            "past_line" => SeekTarget::PastLine(usize::try_from(value).unwrap_or(usize::MAX)),
             "previous_key_event" => SeekTarget::PreviousKeyEvent,
             "next_key_event" => SeekTarget::NextKeyEvent,
             "steps" if value > steps => {
@@ -68,12 +69,16 @@ impl Playground {
     ///
     /// If the run never reaches the target, or becomes too large for a page. Then it returns to where the seek started.
     pub fn continue_seek(&mut self, max_events: u32) -> Result<Option<bool>, JsError> {
-        let result = self.run.continue_seek(max_events.into()).map_err(|Refused(why)| why);
-        let result = result.and_then(|arrived| match check_run(&self.run, &mut self.checked) {
-            // The start of a saved run can be shown even if the whole run is too large to compare its hash.
-            Err(_) if self.run.abandon_trial() => Ok(None),
-            checked => checked.map(|()| arrived),
-        });
+        let result = match self.restoration.take() {
+            Some(restoration) => self.continue_restoring(restoration, max_events),
+            None => self.run.continue_seek(max_events.into()),
+        };
+        let result =
+            result.map_err(|Refused(why)| why).and_then(|arrived| match check_run(&self.run, &mut self.checked) {
+                // The start of a saved run can be shown even if the whole run is too large to compare its hash.
+                Err(_) if self.run.abandon_trial() => Ok(None),
+                checked => checked.map(|()| arrived),
+            });
         self.is_opening &= result == Ok(None);
         if result.is_err() {
             self.run.cancel_seek().map_err(refuse)?;

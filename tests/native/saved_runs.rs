@@ -142,10 +142,15 @@ fn all_branches_can_be_saved_and_imported_again() {
     run.cluster_mut().rename(2, "without n2").expect("a valid name");
     run.advance(Span::millis(100)).expect("time advances");
 
-    let saved = run.saved_branches();
-    let names: Vec<&str> = saved.iter().map(|(name, _)| name.as_str()).collect();
+    let cards = run.cluster().branches();
+    let names: Vec<&str> = cards.iter().map(|card| card.name.as_str()).collect();
     assert_eq!(names, ["first run", "without n2", "put c1 zebra 1 at 350ms"]);
-    let branches: Vec<Scenario> = saved.iter().map(|(_, branch)| scenario(&branch.to_string())).collect();
+    let mut branches = Vec::new();
+    for card in &cards {
+        run.cluster_mut().switch(card.id).expect("a listed branch");
+        run.cluster_mut().seek_time(card.end).expect("its end");
+        branches.push(scenario(&run.saved().to_string()));
+    }
     let mut opened = open_run(&branches[2]);
     for index in [0, 1] {
         opened.import_branch(&branches[index], names[index]).expect("it has the same settings");

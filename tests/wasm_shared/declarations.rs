@@ -254,9 +254,6 @@ fn check_branches(declarations: &mut Declarations) {
     call(&cluster, "undo", &[]);
     let view = declarations.check_call(&cluster, "view", &[], "View");
     assert_eq!(get_path(&view, "timeline.redo"), JsValue::TRUE);
-    for branch in Array::from(&call(&cluster, "saved_branches", &[])).iter() {
-        declarations.check(&branch, "[string, string]", "saved_branches()");
-    }
 }
 
 fn check_stories(declarations: &mut Declarations) {

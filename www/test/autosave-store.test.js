@@ -2,36 +2,28 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AutosaveStore } from '../core/session/autosave-store.js';
 import { KEY } from '../core/session/saved-run.js';
+import { serialize } from '../core/session/saved-session.js';
 import { fakeStorage } from './fake-storage.js';
 
 /** @param {Storage} storage */
 const storeIn = (storage) => new AutosaveStore(() => storage);
 
-const session = {
-  branches: [
-    { name: 'Raft', text: 'seed = 1\n' },
-    { name: '“ü” \ud800', text: 'title = "🦀"\n' },
-  ],
-  current: 1,
-};
+const session = { run: { text: 'title = "“ü” 🦀 \ud800"\nseed = 1\n' } };
 /** The stored form of this session. */
-const VALUE = (() => {
-  const storage = fakeStorage();
-  storeIn(storage).save(session);
-  return storage.items.get(KEY) ?? '';
-})();
+const VALUE = serialize(session);
+const stored = { session, json: VALUE };
 
 test('a saved session loads again', () => {
   const storage = fakeStorage();
   assert.equal(storeIn(storage).load(), undefined);
-  assert.equal(storeIn(storage).save(session), undefined);
-  assert.deepEqual(storeIn(storage).load(), { session });
+  assert.equal(storeIn(storage).save(VALUE), undefined);
+  assert.deepEqual(storeIn(storage).load(), { stored });
 });
 
-test('the format stays the same, so that old sessions open', () => {
-  const saved = [{ name: 'Raft', text: 'seed = 1\n' }];
-  const old = JSON.stringify({ format: 1, sum: '9b8b4cf9', saved, current: 0 });
-  assert.deepEqual(storeIn(fakeStorage({ [KEY]: old })).load(), { session: { branches: saved, current: 0 } });
+test('a session of format 1 loads as its shown branch and the others', () => {
+  const old = JSON.stringify({ format: 1, sum: '9b8b4cf9', saved: [{ name: 'Raft', text: 'seed = 1\n' }], current: 0 });
+  const { session: migrated } = storeIn(fakeStorage({ [KEY]: old })).load().stored;
+  assert.deepEqual(migrated, { run: { name: 'Raft', text: 'seed = 1\n', others: [] } });
 });
 
 test('a damaged session moves to a backup and is reported once', () => {
@@ -43,9 +35,8 @@ test('a damaged session moves to a backup and is reported once', () => {
     '7',
     VALUE.slice(0, -1),
     VALUE.replace('seed = 1', 'seed = 2'),
-    VALUE.replace('"current":1', '"current":0'),
-    VALUE.replace('"format":1', '"format":"1"'),
-    VALUE.replace('"format":1', '"format":0'),
+    VALUE.replace('"format":2', '"format":"2"'),
+    VALUE.replace('"format":2', '"format":0'),
     JSON.stringify({ format: 1, sum: '0', saved: [], current: 0 }),
     JSON.stringify({ format: 1, sum: '0', saved: [null], current: 0 }),
     JSON.stringify({ format: 1, sum: '0', saved: [{ name: 1, text: '' }], current: 0 }),
@@ -57,8 +48,8 @@ test('a damaged session moves to a backup and is reported once', () => {
     assert.match(error, /damaged.*“raft-playground\.work\.aside\.1”/, value);
     assert.equal(storage.items.get(backupKey), value);
     assert.equal(store.load(), undefined, 'reported once');
-    assert.equal(store.save(session), undefined);
-    assert.deepEqual(store.load(), { session });
+    assert.equal(store.save(VALUE), undefined);
+    assert.deepEqual(store.load(), { stored });
     assert.equal(storage.items.get(backupKey), value);
   }
 });
@@ -71,33 +62,39 @@ test('the checksum detects each changed character', () => {
 });
 
 test('a session of a newer version stays where it is', () => {
-  const newer = '{"format":2,"things":[]}';
+  const newer = '{"format":3,"things":[]}';
   const storage = fakeStorage({ [KEY]: newer });
   const store = storeIn(storage);
   assert.match(store.load()?.error ?? '', /newer version/);
-  assert.match(store.save(session) ?? '', /newer version/);
+  assert.match(store.save(VALUE) ?? '', /newer version/);
   assert.deepEqual(Object.fromEntries(storage.items), { [KEY]: newer });
 
   // Earlier releases moved it to a backup.
   const full = fakeStorage({ [`${KEY}.aside.1`]: newer }, VALUE.length + KEY.length);
-  assert.match(storeIn(full).save(session) ?? '', /storage is full/);
+  assert.match(storeIn(full).save(VALUE) ?? '', /storage is full/);
   assert.deepEqual([...full.items.values()], [newer]);
 });
 
 test('other work moves the last session to a list of ten', () => {
   const storage = fakeStorage();
-  const numbered = (/** @type {number} */ seed) => ({ branches: [{ name: 'a', text: `seed = ${seed}` }], current: 0 });
+  const numbered = (seed) => serialize({ run: { text: `seed = ${seed}` } });
   for (let seed = 1; seed <= 12; seed += 1) storeIn(storage).save(numbered(seed));
   const store = storeIn(storage);
-  assert.deepEqual(store.list(), [12, 11, 10, 9, 8, 7, 6, 5, 4, 3].map(numbered));
-  store.adopt(numbered(7));
+  assert.deepEqual(
+    store.list().map(({ json }) => json),
+    [12, 11, 10, 9, 8, 7, 6, 5, 4, 3].map(numbered),
+  );
+  store.adopt({ json: numbered(7) });
   store.save(numbered(70));
-  assert.deepEqual(store.list(), [70, 12, 11, 10, 9, 8, 6, 5, 4, 3].map(numbered));
+  assert.deepEqual(
+    store.list().map(({ json }) => json),
+    [70, 12, 11, 10, 9, 8, 6, 5, 4, 3].map(numbered),
+  );
 });
 
 test('saving before loading overwrites nothing', () => {
   const storage = fakeStorage({ [KEY]: 'damaged' });
-  assert.equal(storeIn(storage).save(session), undefined);
+  assert.equal(storeIn(storage).save(VALUE), undefined);
   assert.deepEqual([...storage.items.values()], ['damaged', VALUE]);
 });
 
@@ -116,28 +113,25 @@ test('the last three backups stay', () => {
   });
 });
 
-test('a full storage is reported once and keeps the last session', () => {
+test('a full storage is reported and keeps the last session', () => {
   const storage = fakeStorage({}, 400);
   const store = storeIn(storage);
-  const large = { branches: [{ name: 'large', text: 'x'.repeat(500) }], current: 0 };
-  assert.equal(store.save(session), undefined);
+  const large = serialize({ run: { text: 'x'.repeat(500) } });
+  assert.equal(store.save(VALUE), undefined);
   assert.match(store.save(large) ?? '', /storage is full.*as a file/);
-  assert.equal(store.save(large), undefined);
-  assert.deepEqual(storeIn(storage).load(), { session });
-  assert.equal(store.save(session), undefined);
-  assert.match(store.save(large) ?? '', /storage is full/, 'reported again after a success');
+  assert.deepEqual(storeIn(storage).load(), { stored });
 });
 
 test('old backups make room for the session, new backups do not', () => {
   const old = { [`${KEY}.aside.1`]: 'x'.repeat(200), [`${KEY}.aside.2`]: 'y'.repeat(50) };
   const storage = fakeStorage(old, 100 + VALUE.length);
-  assert.equal(storeIn(storage).save(session), undefined);
+  assert.equal(storeIn(storage).save(VALUE), undefined);
   assert.deepEqual([...storage.items.keys()], [`${KEY}.aside.2`, KEY]);
 
   const full = fakeStorage({ [KEY]: 'damaged'.repeat(40) }, 320);
   const store = storeIn(full);
   store.load();
-  assert.match(store.save(session) ?? '', /storage is full/);
+  assert.match(store.save(VALUE) ?? '', /storage is full/);
   assert.deepEqual([...full.items.keys()], [`${KEY}.aside.1`]);
 });
 
@@ -145,19 +139,17 @@ test('a damaged session without room for a backup is not overwritten', () => {
   const storage = fakeStorage({ [KEY]: 'damaged' }, KEY.length + 'damaged'.length);
   const store = storeIn(storage);
   assert.deepEqual(store.load()?.error?.includes(`“${KEY}”`), true);
-  assert.match(store.save(session) ?? '', /storage is full/);
-  assert.equal(store.save(session), undefined);
+  assert.match(store.save(VALUE) ?? '', /storage is full/);
   assert.deepEqual(Object.fromEntries(storage.items), { [KEY]: 'damaged' });
 });
 
-test('a forbidden storage is reported once and never throws', () => {
+test('a forbidden storage is reported and never throws', () => {
   const forbidden = () => {
     throw new DOMException('no', 'SecurityError');
   };
   for (const open of [forbidden, () => /** @type {any} */ (null), () => ({ ...fakeStorage(), setItem: forbidden })]) {
     const store = new AutosaveStore(/** @type {() => Storage} */ (open));
     assert.equal(store.load(), undefined);
-    assert.match(store.save(session) ?? '', /storage is blocked/);
-    assert.equal(store.save(session), undefined);
+    assert.match(store.save(VALUE) ?? '', /storage is blocked/);
   }
 });

@@ -6,7 +6,10 @@ import { App } from '../core/session/app.js';
 import { AutosaveStore } from '../core/session/autosave-store.js';
 import { KEY } from '../core/session/saved-run.js';
 import { Autosave } from '../core/session/autosave.js';
+import { serialize } from '../core/session/saved-session.js';
 import { SessionPlayer } from '../core/session/session-player.js';
+import { WholeSession } from '../shell/startup/whole-session.js';
+import { LiveScenes } from '../views/story/live-scenes.js';
 import { Scenes } from '../views/story/scenes.js';
 import { Session } from '../core/session/session.js';
 import { fakeStorage } from './fake-storage.js';
@@ -19,28 +22,36 @@ import { shippedScenarios } from './shipped-scenarios.js';
  * @param {Storage} [own] of the tab, which makes this a reload
  */
 async function openTab(storage, own) {
+  const tabStorage = own ?? fakeStorage();
+  const tab = createTab({ browser: new AutosaveStore(() => storage), tab: new AutosaveStore(() => tabStorage) });
+  return { ...tab, tabStorage, error: await tab.autosave.restore(own !== undefined) };
+}
+
+function createTab(stores) {
   const session = new Session(wasm, {});
   const app = new App(session, new SessionPlayer(session));
-  const tabStorage = own ?? fakeStorage();
-  const autosave = new Autosave(app, new AutosaveStore(() => storage), new AutosaveStore(() => tabStorage));
-  const error = await autosave.restore(own !== undefined);
-  return { app, session, autosave, tabStorage, error };
+  const autosave = new Autosave(app, new WholeSession(new LiveScenes(app), { isVisible: false }), stores);
+  /** Takes a step, and lets the time pass after which that is saved. */
+  const act = (step) => {
+    app.apply('caption', step);
+    autosave.saveIfChanged();
+  };
+  return { app, session, autosave, act };
 }
 
 /** A storage with a run in which the user has crashed n1. */
 async function storageWithWork() {
   const storage = fakeStorage();
-  (await openTab(storage)).app.apply('caption', 'crash n1');
+  (await openTab(storage)).act('crash n1');
   return storage;
 }
 
 /**
- * The steps of each session, newest first.
+ * The last step of each session, newest first.
  *
  * @param {Autosave} autosave
  */
-const stepsIn = ({ sessions }) =>
-  sessions.map(({ branches, current }) => branches[current].text.match(/crash n\d/g)?.join(', '));
+const stepsIn = ({ sessions }) => sessions.map(({ session }) => session.summary.lastStep);
 
 for (const { release, text } of releasedFiles('storage.json')) {
   test(`the session of ${release} opens whole, and stays as it is`, async () => {
@@ -90,29 +101,24 @@ test('a resumed run with inferred terms replaces its stored session, although it
   const storage = fakeStorage();
   const first = await openTab(storage);
   await first.app.open('open', wasm.read_logs('1 2\n1\n1').scenario, { isPaused: true });
-  first.app.apply('caption', 'crash n1');
+  first.act('crash n1');
 
-  const { app, session, autosave } = await openTab(storage);
+  const { session, autosave, act } = await openTab(storage);
   await autosave.open(autosave.sessions[0]);
   assert.match(session.notice, /start in term 2/);
-  app.apply('caption', 'crash n2');
-  assert.deepEqual(stepsIn(autosave), ['crash n1, crash n2']);
+  act('crash n2');
+  assert.deepEqual(stepsIn(autosave), ['crash n2']);
 });
 
 test('a new entry of the history gets the run, although that has not changed', async () => {
-  const { app } = await openTab(fakeStorage());
   const entries = { lab: fakeStorage(), stage: fakeStorage() };
   let entry = 'lab';
-  const autosave = new Autosave(
-    app,
-    new AutosaveStore(fakeStorage),
-    new AutosaveStore(() => entries[entry]),
-    () => entry,
-  );
-  app.apply('caption', 'crash n1');
+  const tab = new AutosaveStore(() => entries[entry]);
+  const { app, autosave, act } = createTab({ browser: new AutosaveStore(fakeStorage), tab, entryId: () => entry });
+  act('crash n1');
 
   entry = 'stage';
-  autosave.save();
+  autosave.saveIfChanged();
 
   const reloaded = await openTab(fakeStorage(), entries.stage);
   assert.equal(reloaded.session.view.hash, app.session.view.hash);
@@ -122,20 +128,20 @@ test('steps, undo and changes of branches continue one session, also after a rel
   const storage = await storageWithWork();
   const first = await openTab(storage);
   await first.autosave.open(first.autosave.sessions[0]);
-  first.app.apply('caption', 'crash n2');
-  assert.deepEqual(stepsIn(first.autosave), ['crash n1, crash n2']);
+  first.act('crash n2');
+  assert.deepEqual(stepsIn(first.autosave), ['crash n2']);
 
-  const { app, session, autosave } = await openTab(storage, first.tabStorage);
-  app.apply('caption', 'crash n3');
+  const { app, session, autosave, act } = await openTab(storage, first.tabStorage);
+  act('crash n3');
   app.run('undo');
   autosave.save();
-  assert.deepEqual(stepsIn(autosave), ['crash n1, crash n2']);
+  assert.deepEqual(stepsIn(autosave), ['crash n2']);
   await autosave.open(autosave.sessions[0]);
   app.renameBranch(session.view.timeline.branch, 'mine');
   autosave.save();
   assert.deepEqual(
-    autosave.sessions.map(({ branches }) => [branches.length, branches[0].name]),
-    [[2, 'mine']],
+    autosave.sessions.map((stored) => stored.session.summary.branches),
+    [['first run', 'mine']],
   );
 });
 
@@ -143,34 +149,53 @@ test('two tabs keep one session each, and only a step brings one to the front', 
   const storage = fakeStorage();
   const one = await openTab(storage);
   const other = await openTab(storage);
-  one.app.apply('caption', 'crash n1');
-  other.app.apply('caption', 'crash n2');
+  one.act('crash n1');
+  other.act('crash n2');
   await one.session.seekTime(500_000);
   one.autosave.save();
   assert.deepEqual(stepsIn(one.autosave), ['crash n2', 'crash n1']);
-  one.app.apply('caption', 'crash n3');
-  assert.deepEqual(stepsIn(one.autosave), ['crash n1, crash n3', 'crash n2']);
+  one.act('crash n3');
+  assert.deepEqual(stepsIn(one.autosave), ['crash n3', 'crash n2']);
 });
 
 test('a session that does not open whole is kept, whatever the user does next', async () => {
   const good = { name: 'good', text: 'seed = 1\n' };
   const bad = { name: 'bad', text: 'script = "explode n1"\n' };
-  for (const branches of [[bad], [good, bad]]) {
-    const storage = fakeStorage();
-    new AutosaveStore(() => storage).save({ branches, current: 0 });
-    const value = storage.getItem(KEY);
-    const { app, autosave, error } = await openTab(storage, fakeStorage());
-    assert.match(error ?? '', /could not be opened/);
+  for (const run of [bad, { ...good, others: [bad] }]) {
+    const json = serialize({ run });
+    const storage = fakeStorage({ [KEY]: json });
+    const { app, autosave, act, error } = await openTab(storage, fakeStorage());
+    assert.match(error ?? app.feedback('caption'), /could not be opened/);
     autosave.save();
-    assert.equal(storage.getItem(KEY), value);
-    app.apply('caption', 'crash n1');
-    assert.deepEqual(autosave.sessions[1].branches, branches);
+    assert.equal(storage.getItem(KEY), json);
+    act('crash n1');
+    assert.equal(autosave.sessions[1].json, json);
+  }
+});
+
+test('a storage that is full or blocked is reported once, and the run stays', async () => {
+  const blocked = new AutosaveStore(() => {
+    throw new DOMException('no', 'SecurityError');
+  });
+  const storage = fakeStorage({}, 10);
+  const full = new AutosaveStore(() => storage);
+  for (const [store, expected] of [
+    [blocked, /storage is blocked/],
+    [full, /storage is full/],
+  ]) {
+    const { session, autosave, act } = createTab({ browser: store, tab: store });
+    const errors = [];
+    autosave.onError = (error) => errors.push(error);
+    for (const step of ['crash n1', 'crash n2']) act(step);
+    assert.equal(errors.length, 1);
+    assert.match(errors[0], expected);
+    assert.equal(session.view.timeline.undo, 'crash n2');
   }
 });
 
 test('a restore that is cancelled reports no error, and keeps the session', async () => {
   const storage = await storageWithWork();
-  const { app, session, autosave } = await openTab(storage);
+  const { app, session, autosave, act } = await openTab(storage);
   // An earlier error must not be taken for the reason.
   for (const earlierError of [undefined, 'This file is broken.']) {
     app.setFeedback('open', earlierError);
@@ -178,6 +203,6 @@ test('a restore that is cancelled reports no error, and keeps the session', asyn
     session.cancelLoading();
     assert.equal(await restoring, undefined);
   }
-  app.apply('caption', 'crash n2');
+  act('crash n2');
   assert.deepEqual(stepsIn(autosave), ['crash n2', 'crash n1']);
 });

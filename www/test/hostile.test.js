@@ -48,14 +48,7 @@ test('a text from an attacker opens or gets an error, and never takes long', () 
       for (let slices = 0; slices < SLICES; slices += 1) {
         if (measure('runSlice', () => runSlice(core)) !== undefined) break;
       }
-      for (const query of /** @type {const} */ ([
-        'view',
-        'story',
-        'script_position',
-        'saved_branches',
-        'branches',
-        'script',
-      ])) {
+      for (const query of /** @type {const} */ (['view', 'story', 'script_position', 'save', 'branches', 'script'])) {
         measure(query, () => core[query]());
       }
       measure('cancel_seek', () => core.cancel_seek());

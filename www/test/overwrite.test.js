@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseOptions, writeSettings } from '../core/session/url-options.js';
-import { keptSettings, suggestWrite } from '../core/model/selectors.js';
+import { suggestWrite } from '../core/model/selectors.js';
 import { wasm } from './packages.js';
 
 /** @param {string} query */
@@ -28,6 +28,5 @@ test('suggested writes succeed in both stores, and replace a value if they can',
       run.tick(1_000_000);
     }
     assert.equal(String(run.view().nodes[0].node.store), store);
-    assert.equal('overwrite' in keptSettings({ view: run.view(), settings: run.settings() }), query !== '');
   }
 });

@@ -3,10 +3,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { AutosaveStore } from '../core/session/autosave-store.js';
 import { Session } from '../core/session/session.js';
 import { encodeLink, readPastedText } from '../core/session/share-link.js';
-import { useStorage } from './fake-storage.js';
 import { Playground, openText, wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';
 
@@ -89,19 +87,10 @@ test('a branch without a hash gets the rules of the run that it joins', async ()
     const session = await open(read(`${folder}branch-shown.toml`));
     const error = await session.importBranches([{ name: 'other', text: read(`${folder}branch-other.toml`) }]);
     assert.equal(error, undefined);
-    const { text } = session.exportBranches().branches[1];
-    assert.equal((await open(text)).view.hash, openedHashes(folder)['branch-other.toml'], folder);
-  }
-});
-
-test('the last session of each release has its branches, and opens as the same run', async () => {
-  for (const { release, text } of releasedFiles('storage.json')) {
-    const { storage, meant } = JSON.parse(text);
-    useStorage(storage);
-    const { branches, current } = new AutosaveStore().load().session;
-    const { hash } = (await open(branches[current].text)).view;
-    const found = { branches: branches.map(({ name }) => name), current: branches[current].name, hash };
-    assert.deepEqual(found, meant.session, release);
+    const { id, end_steps: steps } = session.branches()[1];
+    session.switchBranch(id);
+    await session.seekStep(steps);
+    assert.equal(session.view.hash, openedHashes(folder)['branch-other.toml'], folder);
   }
 });
 

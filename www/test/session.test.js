@@ -331,28 +331,3 @@ test('the script of a scenario plays line by line', async () => {
   assert.equal(session.view.nodes[0].up, false, 'the run continues');
   player.pause();
 });
-
-test('compared clusters have the same time and the same steps', () => {
-  const app = createApp({ seed: 4, traffic: true });
-  const settings = { protocol: 'single_server', seed: 4, traffic: true };
-  const other = new Session(wasm, settings);
-  const errors = [];
-  app.player.addSession(other, (error) => errors.push(error));
-  play(app, 800);
-  const { session, player } = app;
-  app.run('next-event');
-  assert.equal(session.view.now, other.view.now);
-  app.apply('caption', 'crash n1');
-  assert.deepEqual([session.view.nodes[0].up, other.view.nodes[0].up, errors.length], [false, false, 0]);
-  app.apply('caption', 'crash n3');
-  assert.match(errors.join(), /n3/, 'one server has no third node');
-  app.run('undo');
-  app.run('undo');
-  assert.deepEqual([session.view.nodes[0].up, other.view.nodes[0].up], [true, true]);
-  app.run('previous-key-event');
-  assert.equal(session.view.now, other.view.now);
-  player.removeOtherSessions();
-  const { now } = other.view;
-  play(app, 100);
-  assert.equal(other.view.now, now);
-});

@@ -3,7 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Session } from '../core/session/session.js';
-import { decodeLink } from '../core/session/share-link.js';
+import { decodeLink, encodeLink } from '../core/session/share-link.js';
+import { App } from '../core/session/app.js';
+import { SessionPlayer } from '../core/session/session-player.js';
+import { WholeSession } from '../shell/startup/whole-session.js';
 import { MAX_LENGTH, shortLink } from '../shell/startup/dialogs/qr-code.js';
 import { Scenes } from '../views/story/scenes.js';
 import { tellRun } from '../teaching/lecture/told-run.js';
@@ -75,7 +78,9 @@ test('Figure 8 fits into a QR code also after a change, and opens at the same mo
   const session = await open('figure_8_overwritten');
   await new Scenes(session).goTo(8);
   session.apply('crash n2');
-  const link = await shortLink('https://example.org/raft-playground/?view=stage', session);
+  const whole = new WholeSession({ app: new App(session, new SessionPlayer(session)) }, { isVisible: false });
+  const page = 'https://example.org/raft-playground/?view=stage';
+  const link = await shortLink(wasm, async (shorten) => page + (await encodeLink(whole.writeLink(shorten))));
   assert.ok(link.length <= MAX_LENGTH, `${link.length} characters`);
   const opened = await open((await decodeLink(new URL(link).hash)).text);
   assert.deepEqual([opened.view.hash, opened.notice], [session.view.hash, undefined]);

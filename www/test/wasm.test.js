@@ -3,8 +3,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { App } from '../core/session/app.js';
-import { AutosaveStore } from '../core/session/autosave-store.js';
-import { Autosave } from '../core/session/autosave.js';
 import { openAsBranch } from '../core/session/open-as-branch.js';
 import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
@@ -79,10 +77,9 @@ test('a changed story is the same run after a reload, and from its link', async 
   const { hash } = session.view;
   const text = session.script();
   assert.match(session.scriptPosition.failed, /`expect up n1` does not hold/);
-  const items = new Map();
-  const store = new AutosaveStore(() => ({ getItem: (key) => items.get(key) ?? null, setItem: items.set.bind(items) }));
-  store.save(session.exportBranches());
-  assert.equal(await new Autosave(new App(session, new SessionPlayer(session)), store, store).restore(true), undefined);
+  const { failed } = session.scriptPosition;
+  await Session.withResults(session).open({ run: { tree: session.query((core) => core.save()) } });
+  assert.equal(session.scriptPosition.failed, failed);
   assert.deepEqual([session.view.hash, session.script()], [hash, text]);
   assert.equal(await session.open(text), undefined);
   assert.deepEqual([session.view.hash, session.notice], [hash, undefined]);

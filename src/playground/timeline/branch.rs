@@ -38,7 +38,7 @@ pub struct RecordedStep {
 
 /// A recorded step that was written with a role. The step itself has the node that had the role, but a changed replay
 /// may have to hit another one.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct RoleStep {
     /// See [`RecordedStep::before`].
     pub before: u64,

@@ -23,6 +23,8 @@ pub(crate) mod observed_run;
 pub(crate) mod present;
 mod reads;
 mod repairs;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod saved;
 pub(crate) mod strip;
 mod travel;
 mod tree;

@@ -236,6 +236,16 @@ impl<M: RunState> Timeline<M> {
         Ok(())
     }
 
+    /// Changes the branches as a step would, for an action that has no step in this cluster.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn pass(&mut self) {
+        let position = self.position();
+        if position.steps < self.branch().end.steps {
+            self.fork_at(position);
+        }
+        self.clear_redo();
+    }
+
     /// The recorded steps up to this moment.
     pub fn script(&self) -> &[RecordedStep] {
         &self.branch().script[..self.replayed]

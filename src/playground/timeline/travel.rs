@@ -273,6 +273,22 @@ impl<M: RunState> Timeline<M> {
         self.branch_mut().played_lines.retain(|played| played.line < line);
     }
 
+    /// Makes the steps of these lines a person's, for a script from which the lines are removed. They must be in order.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn remove_lines(&mut self, lines: &[usize]) {
+        self.branch_mut().played_lines.retain_mut(|played| {
+            let Err(removed_before) = lines.binary_search(&played.line) else { return false };
+            played.line -= removed_before;
+            true
+        });
+    }
+
+    /// The first step that a person has applied on this branch, even if it lies in the future.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn first_step_by_hand(&self) -> Option<&RecordedStep> {
+        self.branch().script.iter().find(|recorded| self.branch().by_hand(recorded))
+    }
+
     /// The present moment, always with its number of steps.
     pub(crate) fn exact_moment(&self) -> Moment {
         Moment { at: self.present.now(), steps: Some(self.present.steps()) }

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use serde::Serialize;
 
 use crate::playground::timeline::branch::{Branch, Position};
-use crate::playground::timeline::{Moment, PlayedLine, RecordedStep, RunState, Timeline};
+use crate::playground::timeline::{PlayedLine, RecordedStep, RunState, Timeline};
 use crate::sim::Refused;
 use crate::types::Time;
 
@@ -44,8 +44,6 @@ pub(crate) struct BranchScript<'a> {
     pub script: &'a [RecordedStep],
     /// The lines of a script that applied some of them.
     pub played_lines: &'a [PlayedLine],
-    /// How far the branch was simulated.
-    pub end: Moment,
     /// The scenario that this script belongs to: the index that was given to [`Timeline::import_branch`], else 0.
     pub scenario: usize,
 }
@@ -142,8 +140,7 @@ impl<M: RunState> Timeline<M> {
     /// If there is no such branch.
     pub(crate) fn branch_script(&self, id: u32) -> Result<BranchScript<'_>, Refused> {
         let branch = &self.branches[self.index_of(id)?];
-        let end = Moment { at: branch.end.at, steps: Some(branch.end.steps) };
-        Ok(BranchScript { script: &branch.script, played_lines: &branch.played_lines, end, scenario: branch.scenario })
+        Ok(BranchScript { script: &branch.script, played_lines: &branch.played_lines, scenario: branch.scenario })
     }
 
     fn index_of(&self, id: u32) -> Result<usize, Refused> {

@@ -8,7 +8,7 @@ export const FORMATS = {
   lectureWithSlides: 2,
   lectureWithDiagramsOrAnswers: 3,
   preference: 1,
-  session: 1,
+  session: 2,
   story: 1,
 };
 

@@ -123,16 +123,6 @@ export const contradictionOf = ({ violation }, node, slot) =>
 export const overwrites = ({ overwrite }) => String(overwrite) === 'true';
 
 /**
- * The settings that a run passes on to the next one, whatever its protocol and size.
- *
- * @param {{ view: View, settings: import('./types.js').Settings }} session
- */
-export const keptSettings = ({ view, settings }) => ({
-  traffic: view.traffic,
-  ...(overwrites(settings) && { overwrite: true }),
-});
-
-/**
  * A key and a value for a write that succeeds. The default store needs a new key. A store that overwrites gets a new
  * value for a key that it has, which is what it is there to show. Both differ from the writes that are still under way.
  *

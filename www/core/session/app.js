@@ -56,6 +56,8 @@ const settingStep = ([name, value]) =>
  * @typedef {object} OpenOptions
  * @property {boolean} [isPaused] a run from a link or a file opens paused
  * @property {string} [warning] about that file
+ * @property {string} [story] its name, if it is a built-in one
+ * @property {import('./shared-lists.js').Ranges} [byHand] the lines of its script that are steps of the user
  */
 
 /**
@@ -99,8 +101,8 @@ export class App {
   causes;
   /** The user's last step, if it was refused. A client's request is no step. @type {RefusedStep | undefined} */
   refusedStep;
-  /** The protocols that run beside this one. @type {string[]} */
-  compared = [];
+  /** Brings back the run that this one has replaced, while that is what Undo means. @type {(() => void) | undefined} */
+  undoReplacement;
   /** Where errors appear that belong to no other place. @type {FeedbackPlace} */
   defaultPlace = 'caption';
   /** @type {Map<FeedbackPlace, string>} */
@@ -301,7 +303,26 @@ export class App {
    * @param {() => ErrorText} change
    */
   #act(change) {
-    return this.playhead ? this.playhead.act(change) : change();
+    const act = () => this.player.asOneAction(change);
+    return this.playhead ? this.playhead.act(act) : act();
+  }
+
+  /**
+   * Carries out each step in those clusters of a comparison that need it, until one fails.
+   *
+   * @param {{ step: string, isNeeded: (view: import('../model/types.js').View) => boolean }[]} steps
+   * @returns {string | undefined} why a step was refused
+   */
+  tryApplyWhereNeeded(steps) {
+    this.refusedStep = undefined;
+    return this.#act(() => {
+      for (const { step, isNeeded } of steps) {
+        const apply = (/** @type {Session} */ session) => (isNeeded(session.view) ? session.apply(step) : undefined);
+        const error = this.player.changeNow(apply, this.session);
+        if (error !== undefined) return error;
+      }
+      return undefined;
+    });
   }
 
   /**
@@ -390,10 +411,14 @@ export class App {
     return { client: findFreeClient(view), to, operation: 'get', key };
   }
 
-  /** Whether the user has an action to undo, perhaps from before a reload. */
+  /** Whether the user has an action to undo. */
   get canUndo() {
-    const { session } = this;
-    return session.view.timeline.undo !== undefined || session.query((core) => core.can_undo_action()) === true;
+    return this.player.canUndo || this.undoReplacement !== undefined;
+  }
+
+  /** The protocols that run beside this one. */
+  get compared() {
+    return this.player.comparison?.sessions.map(({ vocabulary }) => vocabulary.protocol) ?? [];
   }
 
   /**
@@ -502,12 +527,25 @@ export class App {
    * @param {OpenOptions} [options]
    * @returns {Promise<Result>}
    */
-  async openWithResult(place, text, { isPaused = false, warning } = {}) {
+  openWithResult(place, text, { story, byHand, ...options } = {}) {
+    return this.openSaved(place, { run: { text, byHand }, story }, options);
+  }
+
+  /**
+   * Like `openWithResult`, for the run of a saved session.
+   *
+   * @param {FeedbackPlace} place
+   * @param {import('./saved-session.js').SavedSession} saved
+   * @param {Pick<OpenOptions, 'isPaused' | 'warning'>} [options]
+   * @returns {Promise<Result>}
+   */
+  async openSaved(place, saved, { isPaused = false, warning } = {}) {
     const { session, language } = this;
+    const { text = '' } = saved.run;
     if (session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return DONE;
 
     const hadFailed = session.failure !== undefined;
-    const result = await Session.withResults(session).open(text);
+    const result = await Session.withResults(session).open(saved);
     if (result.status === 'refused') {
       // A text that is too large is not parsed, and only the parser's errors have no translation.
       this.setFeedback(place, textSizeError(session.wasm, text, language.tag) ?? result.message);

@@ -1,17 +1,15 @@
 // Stores the user's session in the browser, so that nothing is lost with the page.
 //
-// A session is a list of branches, each as the text of a scenario. A checksum detects damage. The store overwrites only
-// the session that it continues: any other one, damaged or not, first moves to another key, and one of a newer version
-// stays where that version looks for it. Storage that is full or forbidden is reported once.
+// The store overwrites only the session that it continues: any other one, damaged or not, first moves to another key,
+// and one of a newer version stays where that version looks for it.
 
-import { FORMATS, isNewer } from '../model/formats.js';
 import { fileTexts } from '../model/texts/files.js';
 import { KEY } from './saved-run.js';
+import { deserialize } from './saved-session.js';
 
-/** @typedef {{ name: string, text: string }} SavedBranch */
-/** @typedef {{ branches: SavedBranch[], current: number }} SavedSession `current` is the index of the open branch */
+/** @typedef {{ session: import('./saved-session.js').SavedSession, json: string }} StoredSession */
 /**
- * @typedef {{ session: SavedSession, error?: undefined } | { error: string, backupKey: string, session?: undefined }}
+ * @typedef {{ stored: StoredSession, error?: undefined } | { error: string, backupKey: string, stored?: undefined }}
  *   LoadResult
  */
 /**
@@ -31,7 +29,6 @@ export class AutosaveStore {
   #own;
   /** The backups of this visit. They are not deleted to make room. @type {Set<string>} */
   #newBackups = new Set();
-  #lastError = '';
 
   /** @param {() => Storage} [openStorage] throws if the browser forbids storage */
   constructor(openStorage = () => localStorage) {
@@ -57,7 +54,7 @@ export class AutosaveStore {
     const value = this.#read(KEY);
     if (value === null) return undefined;
     const session = deserialize(value);
-    if (typeof session === 'object') return { session };
+    if (typeof session === 'object') return { stored: { session, json: value } };
     if (session === 'newer') return { error: fileTexts(tag).newer.session, backupKey: KEY };
     const backupKey = this.#moveToBackup(ASIDE, value);
     return { error: fileTexts(tag).storage.damaged({ key: backupKey }), backupKey };
@@ -66,13 +63,16 @@ export class AutosaveStore {
   /**
    * All sessions that can be read, newest first.
    *
-   * @returns {SavedSession[]}
+   * @returns {StoredSession[]}
    */
   list() {
     try {
       const keys = [...this.#backupKeys(ASIDE), ...this.#backupKeys(EARLIER), KEY].reverse();
       const values = new Set(keys.map((key) => this.#read(key) ?? ''));
-      return [...values].map(deserialize).filter((session) => typeof session === 'object');
+      return [...values].flatMap((json) => {
+        const session = deserialize(json);
+        return typeof session === 'object' ? [{ session, json }] : [];
+      });
     } catch {
       return [];
     }
@@ -81,10 +81,10 @@ export class AutosaveStore {
   /**
    * Says which stored session the next ones continue.
    *
-   * @param {SavedSession | undefined} session
+   * @param {StoredSession | undefined} stored
    */
-  adopt(session) {
-    this.#own = session && serialize(session);
+  adopt(stored) {
+    this.#own = stored?.json;
   }
 
   /** Whether the last session is still the one that this store continues. */
@@ -95,20 +95,16 @@ export class AutosaveStore {
   /**
    * Makes this the last session.
    *
-   * @param {SavedSession} session
+   * @param {string} json of a session
    * @param {string} [tag] the language of an error
-   * @returns {string | undefined} an error, unless the last call returned the same one
+   * @returns {string | undefined} an error
    */
-  save(session, tag = 'en') {
-    let error;
+  save(json, tag = 'en') {
     try {
-      error = this.#replace(serialize(session), tag);
+      return this.#replace(json, tag);
     } catch (reason) {
-      error = fileTexts(tag).storage[isQuotaError(reason) ? 'full' : 'blocked'];
+      return fileTexts(tag).storage[isQuotaError(reason) ? 'full' : 'blocked'];
     }
-    const isRepeated = error === this.#lastError;
-    this.#lastError = error ?? '';
-    return isRepeated ? undefined : error;
   }
 
   /**
@@ -120,8 +116,9 @@ export class AutosaveStore {
     const storage = this.#openStorage();
     const stored = storage.getItem(KEY);
     // It is there if the user has resumed an earlier session, or has worked in another tab meanwhile.
-    const ownBackup = this.#backupKeys(EARLIER).find((key) => storage.getItem(key) === this.#own);
-    if (stored !== null && stored !== this.#own && stored !== value) {
+    const isOwn = stored === this.#own;
+    const ownBackup = isOwn ? undefined : this.#backupKeys(EARLIER).find((key) => storage.getItem(key) === this.#own);
+    if (stored !== null && !isOwn && stored !== value) {
       const other = deserialize(stored);
       if (other === 'newer') return fileTexts(tag).newer.session;
       if (this.#moveToBackup(other === 'damaged' ? ASIDE : EARLIER, stored, ownBackup) === KEY)
@@ -202,54 +199,6 @@ export class AutosaveStore {
   #deletableKeys(backups) {
     return this.#backupKeys(backups).filter((key) => deserialize(this.#read(key) ?? '') !== 'newer');
   }
-}
-
-/** @param {SavedSession} session */
-function serialize({ branches, current }) {
-  const saved = branches.map(({ name, text }) => ({ name, text }));
-  return JSON.stringify({ format: FORMATS.session, sum: checksum(saved, current), saved, current });
-}
-
-/**
- * @param {string} value
- * @returns {SavedSession | 'damaged' | 'newer'} the session, or why it cannot be read
- */
-function deserialize(value) {
-  let content;
-  try {
-    content = JSON.parse(value);
-  } catch {
-    return 'damaged';
-  }
-  if (content === null || typeof content !== 'object') return 'damaged';
-  const { format, sum, saved, current } = content;
-  if (isNewer('session', format)) return 'newer';
-  if (format !== 1 || !Array.isArray(saved) || saved.length === 0 || !saved.every(isBranch)) return 'damaged';
-  if (!Number.isInteger(current) || sum !== checksum(saved, current)) return 'damaged';
-  return { branches: saved, current: current in saved ? current : 0 };
-}
-
-/**
- * @param {unknown} value
- * @returns {value is SavedBranch}
- */
-function isBranch(value) {
-  if (value === null || typeof value !== 'object') return false;
-  const { name, text } = /** @type {Record<string, unknown>} */ (value);
-  return typeof name === 'string' && typeof text === 'string';
-}
-
-/**
- * FNV-1a in 32 bits.
- *
- * @param {SavedBranch[]} branches
- * @param {number} current
- */
-function checksum(branches, current) {
-  const text = JSON.stringify([current, ...branches.map(({ name, text }) => [name, text])]);
-  let sum = 0x811c9dc5;
-  for (let at = 0; at < text.length; at += 1) sum = Math.imul(sum ^ text.charCodeAt(at), 0x01000193);
-  return (sum >>> 0).toString(16).padStart(8, '0');
 }
 
 /**

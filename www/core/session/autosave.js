@@ -1,79 +1,76 @@
-// Saves the session shortly after each change, and when the page is closed.
+// Saves the session shortly after each change, before another run replaces it, and when the page is closed. No action
+// waits for that.
 //
 // Each tab keeps its own run, whatever it is, and a reload or Back opens it again. For later visits the browser keeps
 // only runs that the user has changed, so opening and watching replace nothing. The front page offers these sessions.
 
 import { fileTexts } from '../model/texts/files.js';
 import { AutosaveStore } from './autosave-store.js';
-import { noticeOfInferredTerms } from './open-scenario.js';
 import { isAccepted, messageOf, refused } from './result.js';
-import { Session } from './session.js';
+import { serialize } from './saved-session.js';
 
 export { AutosaveStore };
 
 /** @typedef {import('./app.js').App} App */
 /** @typedef {import('./result.js').Result} Result */
-/** @typedef {import('./autosave-store.js').SavedSession} SavedSession */
+/** @typedef {import('./saved-session.js').SavedSession} SavedSession */
+/** @typedef {import('./autosave-store.js').StoredSession} StoredSession */
+
+/**
+ * The session on screen.
+ *
+ * @typedef {object} Page
+ * @property {() => SavedSession} save
+ * @property {(saved: SavedSession) => Promise<Result>} restore
+ */
 
 /** In milliseconds. */
-const SAVE_EVERY = 2000;
-
-/** @param {string} text */
-const firstLine = (text) => text.split('\n')[0];
+const SAVE_EVERY = 1000;
 
 export class Autosave {
+  #app;
+  #page;
   #store;
   #tabStore;
   #entryId;
-  #app;
   #runId = 0;
-  /** Counts the steps of the user. */
-  #stepCount = 0;
-  /** The value of `#edits` when the run opened, or when it was saved last. */
-  #savedEdits = '';
+  /** The session's `editCount` when it was saved last. */
+  #savedEdits = 0;
   #savedMoment = '';
-  /** Whether the user has changed this run. */
-  #isEdited = false;
-  /** Whether a session is opening. It must not be saved without some of its branches. */
-  #isOpening = false;
-  /** @type {(error: string) => void} */
-  #onError = () => {};
+  /** Whether the browser's storage follows this run, even if only time passes in it. */
+  #isKept = false;
+  #hasReportedError = false;
+  /** The last session that was saved. @type {SavedSession | undefined} */
+  latest;
+  /** Called for the first change that could not be stored. @type {(error: string) => void} */
+  onError = () => {};
 
   /**
    * @param {App} app
-   * @param {AutosaveStore} store of the browser
-   * @param {AutosaveStore} tabStore
-   * @param {() => string | undefined} [entryId] of the tab's history. `tabStore` keeps a run for each entry.
+   * @param {Page} page
+   * @param {object} stores
+   * @param {AutosaveStore} stores.browser
+   * @param {AutosaveStore} stores.tab
+   * @param {() => string | undefined} [stores.entryId] of the tab's history. `tab` keeps a run for each entry.
    */
-  constructor(app, store, tabStore, entryId = () => undefined) {
-    this.#entryId = entryId;
+  constructor(app, page, { browser, tab, entryId = () => undefined }) {
     this.#app = app;
-    this.#store = store;
-    this.#tabStore = tabStore;
+    this.#page = page;
+    this.#store = browser;
+    this.#tabStore = tab;
+    this.#entryId = entryId;
     const { session } = app;
     this.#beginRun();
     session.subscribe(() => {
       if (session.runId !== this.#runId) this.#beginRun();
     });
-    session.onStep = () => {
-      this.#stepCount += 1;
-      this.save();
-    };
   }
 
-  /**
-   * Changes with whatever the user changes: steps, and branches, which undo and redo also change. Time does not count.
-   */
-  get #edits() {
-    return JSON.stringify([this.#stepCount, this.#app.session.branches().map(({ name }) => name)]);
-  }
-
-  /** @param {SavedSession} [continued] the stored session that this run may replace */
-  #beginRun(continued) {
+  #beginRun() {
     this.#runId = this.#app.session.runId;
-    this.#savedEdits = this.#edits;
-    this.#isEdited = false;
-    this.#store.adopt(continued);
+    this.#savedEdits = 0;
+    this.#isKept = false;
+    this.#store.adopt(undefined);
   }
 
   /** The sessions that the user can resume, newest first. */
@@ -89,87 +86,73 @@ export class Autosave {
    * @returns {Promise<string | undefined>} an error
    */
   async restore(isReload, isUpdate = true) {
-    const stored = this.#store.load(this.#app.language.tag);
-    const own = this.#tabStore.load(this.#app.language.tag)?.session;
+    const { tag } = this.#app.language;
+    const stored = this.#store.load(tag);
+    const own = this.#tabStore.load(tag)?.stored;
     this.#tabStore.adopt(own);
     // Older versions kept no run for the tab, and a reload is how this one replaces them.
-    const legacy = isUpdate ? stored?.session : undefined;
-    const session = own ?? legacy;
-    if (isReload && session) {
-      const result = await this.open(session);
+    const legacy = isUpdate ? stored?.stored : undefined;
+    const wanted = own ?? legacy;
+    if (isReload && wanted) {
+      const result = await this.open(wanted);
       if (!isAccepted(result)) return messageOf(result);
     }
     return stored?.error;
   }
 
   /**
-   * Opens a session with all its branches.
+   * Opens a session, whose changes then replace it in the storage.
    *
-   * @param {SavedSession} saved
+   * @param {StoredSession} stored
    * @returns {Promise<Result>}
    */
-  async open(saved) {
-    const { session } = this.#app;
-    this.#isOpening = true;
-    const { runId } = session;
-    const result = await this.#openBranches(saved).finally(() => (this.#isOpening = false));
+  async open(stored) {
+    const result = await this.#page.restore(stored.session);
+    if (result.status === 'refused') {
+      const reason = result.message.split('\n')[0];
+      return refused(fileTexts(this.#app.language.tag).storage.sessionRefused({ reason }));
+    }
     // What did not open as it was saved stays in the storage, next to what the user makes of it.
-    const hasWarning = session.notice !== session.query(noticeOfInferredTerms);
-    const isAsSaved = isAccepted(result) && !hasWarning;
-    if (session.runId !== runId) this.#beginRun(isAsSaved ? saved : undefined);
+    if (result.status !== 'done' || !this.#app.session.isAsSaved) return result;
+    this.#store.adopt(stored);
+    // An earlier release can still read its own session, until the user changes that.
+    this.#isKept = stored.session.run.tree !== undefined;
     return result;
   }
 
-  /**
-   * @param {SavedSession} saved
-   * @returns {Promise<Result>}
-   */
-  async #openBranches({ branches, current }) {
-    const app = this.#app;
-    const { session } = app;
-    const texts = fileTexts(app.language.tag).storage;
-    const shown = branches[current];
-    const opened = await app.openWithResult('open', shown.text, { isPaused: true });
-    if (opened.status === 'cancelled') return opened;
-    if (opened.status === 'refused') {
-      return refused(texts.sessionRefused({ reason: firstLine(app.feedback('open')) }));
-    }
-    const others = branches.filter((branch) => branch !== shown);
-    // With its next update the stage may simulate a scene, and the session refuses changes meanwhile.
-    do await new Promise((done) => setTimeout(done));
-    while (session.isTravelling);
-    session.renameBranch(session.view.timeline.branch, shown.name);
-    const result = await Session.withResults(session).importBranches(others);
-    if (result.status !== 'refused') return result;
-    return refused(texts.branchRefused({ reason: firstLine(app.localError(result.message)) }));
+  /** Saves the session if its run has changed or moved. */
+  saveIfChanged() {
+    if (this.#moment !== this.#savedMoment) this.save();
+  }
+
+  get #moment() {
+    const { runId, editCount, view } = this.#app.session;
+    return [this.#entryId(), runId, editCount, view.timeline.branch, view.steps, view.now].join(' ');
   }
 
   save() {
-    const { session } = this.#app;
-    if (this.#isOpening || session.failure || session.isTravelling) return;
-    const { timeline, steps, now, hash } = session.view;
-    const edits = this.#edits;
-    const moment = [this.#entryId(), session.runId, edits, timeline.branch, steps, now, hash].join(' ');
-    if (moment === this.#savedMoment) return;
-    const isNewEdit = edits !== this.#savedEdits;
-    this.#savedMoment = moment;
-    this.#savedEdits = edits;
-    this.#isEdited ||= isNewEdit;
-    const saved = session.exportBranches();
-    this.#tabStore.save(saved);
+    const { session, language } = this.#app;
+    if (session.failure || session.isTravelling) return;
+    const isNewEdit = session.editCount !== this.#savedEdits;
+    this.#isKept ||= isNewEdit;
+    this.#savedMoment = this.#moment;
+    this.#savedEdits = session.editCount;
+    this.latest = this.#page.save();
+    const json = serialize(this.latest);
+
+    const tabError = this.#tabStore.save(json, language.tag);
     // Time that passes here must not push aside what the user has done in another tab since.
-    const mayReplaceStored = isNewEdit || (this.#isEdited && this.#store.isOwn);
+    const mayReplaceStored = isNewEdit || (this.#isKept && this.#store.isOwn);
     if (!mayReplaceStored) return;
-    const error = this.#store.save(saved, this.#app.language.tag);
-    if (error) this.#onError(error);
+    const error = this.#store.save(json, language.tag) ?? tabError;
+    if (error && !this.#hasReportedError) this.onError(error);
+    this.#hasReportedError = error !== undefined;
   }
 
-  /** @param {(error: string) => void} onError */
-  start(onError) {
-    this.#onError = onError;
-    const save = () => this.save();
-    setInterval(save, SAVE_EVERY);
-    addEventListener('pagehide', save);
-    document.addEventListener('visibilitychange', () => document.hidden && save());
+  start() {
+    setInterval(() => this.saveIfChanged(), SAVE_EVERY);
+    // The picture or the scene may have changed without the run.
+    addEventListener('pagehide', () => this.save());
+    document.addEventListener('visibilitychange', () => document.hidden && this.save());
   }
 }

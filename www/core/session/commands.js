@@ -42,6 +42,12 @@ function changeSpeed({ player: { clock } }, direction) {
  */
 const showInLab = (app, panel) => (app.show(panel) ? undefined : textsOf(app).command.unavailable);
 
+/** @type {Parameters<App['tryApplyWhereNeeded']>[0]} */
+const RECOVERY = [
+  { step: 'heal', isNeeded: ({ links }) => links.some(({ cut }) => cut) },
+  { step: 'resume', isNeeded: ({ nodes }) => nodes.some(({ up, paused }) => !up || paused) },
+];
+
 /** @satisfies {Record<string, Command>} */
 export const COMMANDS = {
   play: ({ player }) => player.toggle(),
@@ -60,7 +66,7 @@ export const COMMANDS = {
   'skip-details': ({ player, language }) => player.skipDetails(language.tag),
   slower: (app) => changeSpeed(app, -1),
   faster: (app) => changeSpeed(app, 1),
-  undo: ({ player }) => player.undo(),
+  undo: ({ player, undoReplacement }) => (undoReplacement ? undoReplacement() : player.undo()),
   redo: ({ player }) => player.redo(),
 
   'select-node': (app, key) => {
@@ -79,12 +85,8 @@ export const COMMANDS = {
   'spread-timers': (app) => app.tryApply('spread'),
   'align-timers': (app) => app.tryApply('align'),
   'recover-all': (app) => {
-    const { nodes, links } = app.session.view;
-    const steps = [
-      ...(links.some(({ cut }) => cut) ? ['heal'] : []),
-      ...(nodes.some(({ up, paused }) => !up || paused) ? ['resume'] : []),
-    ];
-    return steps.length > 0 ? app.tryApply(...steps) : textsOf(app).command.healthy;
+    const hasFault = app.player.allSessions.some(({ view }) => RECOVERY.some(({ isNeeded }) => isNeeded(view)));
+    return hasFault ? app.tryApplyWhereNeeded(RECOVERY) : textsOf(app).command.healthy;
   },
 
   request: (app) => app.writeRequest(),

@@ -1,15 +1,17 @@
-// Opens scenario texts: as a new run, or as branches of the current run.
+// Opens scenario texts and saved runs: as a new run, or as branches of the current run.
 
 import { errorMessage, isRefusal } from '../model/errors.js';
 import { fileTexts } from '../model/texts/files.js';
-import { CANCELLED, DONE, refused } from './result.js';
+import { CANCELLED, DONE, messageOf, refused } from './result.js';
+import { itemsIn } from './shared-lists.js';
 
 /** @typedef {import('./result.js').Result} Result */
 /** @typedef {import('./result.js').Refused} Refused */
 /** @typedef {import('./result.js').Cancelled} Cancelled */
 /** @typedef {import('./wasm.js').Core} Core */
 /** @typedef {import('./wasm.js').Wasm} Wasm */
-/** @typedef {import('./autosave-store.js').SavedBranch} SavedBranch */
+/** @typedef {import('./saved-session.js').SavedBranch} SavedBranch */
+/** @typedef {import('./saved-session.js').SavedRun} SavedRun */
 
 /** The warning for each number that `Core.replay_check` can return. */
 const NOTICES = /** @type {const} */ ([undefined, 'differs', 'older']);
@@ -25,6 +27,7 @@ const NOTICES = /** @type {const} */ ([undefined, 'differs', 'older']);
  * @typedef {object} Notices
  * @property {(typeof NOTICES)[number]} mismatch why it may not be the run that was saved
  * @property {string[]} sentences of the simulation
+ * @property {string} [lostBranch] why one of its other branches has not opened
  */
 /**
  * @typedef {{ status: 'opened', core: Core, notices: Notices } | { status: 'panicked', panic: unknown } | Refused
@@ -59,48 +62,75 @@ export const textSizeError = (wasm, text, tag) => sizeError(wasm, fileTexts(tag)
  * @param {Notices} notices
  * @param {import('../texts/languages.js').Language} language
  */
-export function wordNotices({ mismatch, sentences }, { tag, translate }) {
+export function wordNotices({ mismatch, sentences, lostBranch }, { tag, translate }) {
   const translated = sentences.map((sentence) => translate(sentence));
+  if (lostBranch) translated.push(fileTexts(tag).storage.branchRefused({ reason: lostBranch.split('\n')[0] }));
   return mismatch ? [fileTexts(tag).file[mismatch], ...translated] : translated;
 }
 
 /**
- * The part of a run's notice that is no warning.
- *
- * @param {Core} core
- */
-export const noticeOfInferredTerms = (core) => core.inferred_terms()?.sentence;
-
-/**
- * Opens a text in a core of its own, while the current run continues.
+ * Opens a run in a core of its own, while the current run continues.
  *
  * @param {Wasm} wasm
- * @param {string} text
+ * @param {SavedRun} run
  * @param {Travel} travel
  * @returns {Promise<OpenResult>}
  */
-export async function openScenario(wasm, text, travel) {
-  const error = textSizeError(wasm, text, 'en');
+export async function openRun(wasm, run, travel) {
+  const error = run.tree ? undefined : textSizeError(wasm, run.text, 'en');
   if (error) return refused(error);
   /** @type {string[]} */
-  const warnings = [];
+  const sentences = [];
+  const { Playground } = wasm;
   try {
-    const core = wasm.Playground.open_text(text, (warning) => warnings.push(warning));
-    const isCancelled = (await travel(core)) === undefined;
-    if (isCancelled) {
+    const core = run.tree ? Playground.restore(run.tree) : Playground.open_text(run.text, (why) => sentences.push(why));
+    const hasArrived = (await travel(core)) !== undefined;
+    const mismatch = NOTICES[core.replay_check()];
+    const completed = hasArrived ? await addRestOfRun(wasm, core, run, travel) : CANCELLED;
+    if (completed.status === 'cancelled') {
       core.free();
       return CANCELLED;
     }
-    const mismatch = NOTICES[core.replay_check()];
-    const inferredTerms = noticeOfInferredTerms(core);
-    const sentences = inferredTerms ? [...warnings, inferredTerms] : warnings;
-    return { status: 'opened', core, notices: { mismatch, sentences } };
+    const inferredTerms = core.inferred_terms()?.sentence;
+    if (inferredTerms) sentences.push(inferredTerms);
+    return { status: 'opened', core, notices: { mismatch, sentences, lostBranch: messageOf(completed) } };
   } catch (reason) {
     if (!isRefusal(reason)) return { status: 'panicked', panic: reason };
     // src/wasm/files.rs adds a wording for visitors to the errors in a text.
     const { pageMessage } = /** @type {{ pageMessage?: string }} */ (reason);
     return refused(pageMessage ?? reason.message);
   }
+}
+
+/**
+ * Adds what a scenario can't express: which of its steps are the user's, and the other branches.
+ *
+ * @param {Wasm} wasm
+ * @param {Core} core at the moment at which the scenario opens
+ * @param {SavedRun} run
+ * @param {Travel} travel
+ * @returns {Promise<Result>}
+ */
+async function addRestOfRun(wasm, core, run, travel) {
+  if (run.tree) return DONE;
+  const { byHand = [], name, others = [] } = run;
+  const isSameRun = NOTICES[core.replay_check()] === undefined;
+  if (byHand.length > 0 && isSameRun) {
+    const lines = itemsIn([...core.story().lines.keys()], byHand);
+    // Steps that lie ahead become the known future of the branch, so that an action doesn't mix with them. Those that a
+    // browser can't reach stay in the script.
+    core.start_seek('past_line', lines.at(-1) ?? 0);
+    const hasArrived = await travel(core).catch((error) => isRefusal(error) || Promise.reject(error));
+    if (hasArrived === undefined) return CANCELLED;
+    core.take_steps_by_hand(Uint32Array.from(lines));
+  }
+
+  if (name) core.rename(core.branches()[0].id, name);
+  const addBranch = (/** @type {Core} */ other, /** @type {string} */ otherName) => {
+    core.import_branch(other, otherName);
+    return DONE;
+  };
+  return importBranches(wasm, others, { travel, addBranch });
 }
 
 /**

@@ -57,12 +57,12 @@
 
 /**
  * The views and their parts. `search` is the form of Break it, and `future` opens the Lab to play a claim. `compare`
- * leads to the form for a comparison, and `comparison` starts one.
+ * leads to the form for a comparison, `comparison` starts one, and `compared` shows the one that runs.
  *
  * @typedef {{
  *   stage: undefined,
  *   lab: undefined,
- *   break: { name: string, text: string, onOpen: (value?: unknown) => void },
+ *   break: { name: string, text: string },
  *   'switch-view': undefined,
  *   scenarios: undefined,
  *   'start-over': undefined,
@@ -71,6 +71,7 @@
  *   ring: { node: string },
  *   picture: { name: 'columns' | 'ring' },
  *   compare: undefined,
+ *   compared: undefined,
  *   comparison: { protocols: string[] },
  *   search: SearchRequest,
  *   future: WhyRequest,

@@ -27,28 +27,28 @@ const MAX_LINE_PAUSE = 2500;
 const linePause = (speed) => Math.min(MAX_LINE_PAUSE, Math.max(MIN_LINE_PAUSE, LINE_PAUSE / 1000 / speed));
 
 /**
- * @param {string | undefined} step
- * @param {Session} other
+ * The sessions that play along, and the actions that they share with the first; see views/lab/model/comparison.js.
+ *
+ * @typedef {object} Comparison
+ * @property {Session[]} sessions
+ * @property {(step: string, own: Session) => (session: Session) => ErrorText} planStep what a step of the user in one
+ *   session means for each session. It is asked before any of them changes.
+ * @property {(change: (session: Session) => ErrorText, own: Session) => ErrorText} change
+ * @property {(action: () => ErrorText) => ErrorText} record
+ * @property {boolean} canUndo
+ * @property {() => ErrorText} undo
+ * @property {() => void} follow brings them to the branch and the time of the first session
+ * @property {(how?: { isShownOnly?: boolean }) => unknown} save
+ * @property {() => void} close
  */
-const pairOf = (step, other) => `${step}\n${other.view.timeline.undo}`;
 
 export class SessionPlayer {
   clock = new Clock();
   /** Called if a run cannot continue. @type {((error: string) => void) | undefined} */
   onError;
-  /**
-   * What a step of the user in one session means for each session. It is asked before any of them changes.
-   *
-   * @type {((step: string, own: Session) => (session: Session) => ErrorText) | undefined}
-   */
-  planStep;
+  /** @type {Comparison | undefined} */
+  comparison;
   #session;
-  /**
-   * Sessions that play along. `pairs` has each step of the first session together with the one that it became.
-   *
-   * @type {{ session: Session, onError(error: string): void, pairs: Set<string> }[]}
-   */
-  #others = [];
   /** The times of the violations that have already paused the clock. @type {number[]} */
   #seenViolations = [];
   /** Milliseconds until the next script line. */
@@ -75,23 +75,8 @@ export class SessionPlayer {
     return this.clock.isPlaying;
   }
 
-  /**
-   * Lets another session play along.
-   *
-   * @param {Session} session
-   * @param {(error: string) => void} onError
-   */
-  addSession(session, onError) {
-    this.#others.push({ session, onError, pairs: new Set() });
-    session.runUntil(this.clock.now);
-  }
-
-  removeOtherSessions() {
-    this.#others = [];
-  }
-
-  get #allSessions() {
-    return [this.#session, ...this.#others.map(({ session }) => session)];
+  get allSessions() {
+    return [this.#session, ...(this.comparison?.sessions ?? [])];
   }
 
   /**
@@ -120,7 +105,7 @@ export class SessionPlayer {
       this.#pauseLeft = linePause(clock.speed);
       return;
     }
-    for (const { session: other } of this.#others) {
+    for (const other of this.comparison?.sessions ?? []) {
       if (isDue(other.view.due, clock.now)) other.runUntil(clock.now);
     }
     const due = Math.min(session.view.due ?? Infinity, session.scriptPosition.due ?? Infinity);
@@ -136,7 +121,7 @@ export class SessionPlayer {
   }
 
   #playBackwards() {
-    for (const session of this.#allSessions) {
+    for (const session of this.allSessions) {
       if (this.clock.now < session.view.timeline.since) session.seekTime(this.clock.now);
     }
     if (this.clock.now <= 0) this.clock.isPlaying = false;
@@ -144,7 +129,7 @@ export class SessionPlayer {
 
   /** A new violation pauses the clock once. After that the user can play on. */
   #pauseAtViolation() {
-    const times = this.#allSessions.flatMap(({ view }) => view.violation?.at ?? []);
+    const times = this.allSessions.flatMap(({ view }) => view.violation?.at ?? []);
     if (times.some((time) => !this.#seenViolations.includes(time))) this.clock.isPlaying = false;
     this.#seenViolations = times;
   }
@@ -191,7 +176,7 @@ export class SessionPlayer {
   nextEvent(tag = 'en') {
     this.pause();
     const due = (/** @type {Session} */ { view }) => view.due ?? Infinity;
-    const first = this.#allSessions.reduce((one, other) => (due(other) < due(one) ? other : one));
+    const first = this.allSessions.reduce((one, other) => (due(other) < due(one) ? other : one));
     return this.#advanceAll(first.travel('event', 0, sessionTexts(tag).travel.noEvent), first);
   }
 
@@ -203,13 +188,13 @@ export class SessionPlayer {
    */
   previousEvent(tag = 'en') {
     this.pause();
-    const last = this.#allSessions.reduce((one, other) =>
+    const last = this.allSessions.reduce((one, other) =>
       other.view.timeline.since > one.view.timeline.since ? other : one,
     );
     if (last.view.steps === 0) return sessionTexts(tag).travel.atStart;
     return whenReady(last.seekStep(last.view.steps - 1), (error) => {
       this.clock.now = last.view.now;
-      for (const session of this.#allSessions) if (session !== last) session.seekTime(this.clock.now);
+      for (const session of this.allSessions) if (session !== last) session.seekTime(this.clock.now);
       return error;
     });
   }
@@ -225,25 +210,19 @@ export class SessionPlayer {
     return this.#advanceAll(error, this.#session);
   }
 
+  /** Whether the user has taken an action before this moment, in any session. */
+  get canUndo() {
+    return this.#session.view.timeline.undo !== undefined || (this.comparison?.canUndo ?? false);
+  }
+
   /** @returns {ErrorText} */
   undo() {
-    const { undo: step } = this.#session.view.timeline;
-    return this.travel((session) => {
-      const error = session.undoAction();
-      if (error !== undefined) return error;
-      for (const { session: other, pairs } of this.#others) if (pairs.has(pairOf(step, other))) other.undoAction();
-      return undefined;
-    });
+    return this.travel((session) => (this.comparison?.canUndo ? this.comparison.undo() : session.undoAction()));
   }
 
   /** @returns {ErrorText} */
   redo() {
-    return this.travel((session) => {
-      const error = session.redo();
-      if (error !== undefined) return error;
-      for (const { session: other } of this.#others) if (other.view.timeline.redo) other.redo();
-      return undefined;
-    });
+    return this.travel((session) => session.redo());
   }
 
   /**
@@ -257,7 +236,7 @@ export class SessionPlayer {
     this.pause();
     const outcome = whenReady(travel(this.#session), (result) => {
       this.clock.now = this.#session.view.now;
-      for (const { session } of this.#others) session.seekTime(this.clock.now);
+      this.comparison?.follow();
       return result;
     });
     return /** @type {T} */ (outcome);
@@ -283,7 +262,7 @@ export class SessionPlayer {
    */
   #catchUp(ahead) {
     this.clock.now = Math.max(this.clock.now, ahead.view.now);
-    for (const session of this.#allSessions) if (session !== ahead) session.runUntil(this.clock.now);
+    for (const session of this.allSessions) if (session !== ahead) session.runUntil(this.clock.now);
   }
 
   /**
@@ -299,27 +278,29 @@ export class SessionPlayer {
   }
 
   /**
-   * Changes all sessions at the time on screen. If the user's own session refuses, the others do not change.
+   * Brings all sessions to the time on screen, for changes that Undo takes back together.
    *
-   * @param {(session: Session) => ErrorText} change
-   * @param {Session} [own] the session in which the user acts
+   * @param {() => ErrorText} action calls `changeNow` or `applyNow`
    * @returns {ErrorText}
    */
-  changeNow(change, own = this.#session) {
+  asOneAction(action) {
     this.clock.isBackwards = false;
-    for (const session of this.#allSessions) session.runUntil(this.clock.now);
-    const error = change(own);
-    if (!error) {
-      if (this.#isResting) this.play();
-      const firstError = own === this.#session ? undefined : change(this.#session);
-      if (firstError) this.onError?.(firstError);
-      for (const { session, onError, pairs } of this.#others) {
-        const otherError = session === own ? undefined : change(session);
-        if (otherError) onError(otherError);
-        else pairs.add(pairOf(this.#session.view.timeline.undo, session));
-      }
-    }
+    for (const session of this.allSessions) session.runUntil(this.clock.now);
+    const error = this.comparison ? this.comparison.record(action) : action();
     this.#catchUp(this.#session);
+    return error;
+  }
+
+  /**
+   * Changes all sessions. If the user's own session refuses, the others do not change.
+   *
+   * @param {(session: Session) => ErrorText} change
+   * @param {Session} own the session in which the user acts
+   * @returns {ErrorText}
+   */
+  changeNow(change, own) {
+    const error = this.comparison ? this.comparison.change(change, own) : change(own);
+    if (!error && this.#isResting) this.play();
     return error;
   }
 
@@ -331,7 +312,7 @@ export class SessionPlayer {
    * @returns {ErrorText}
    */
   applyNow(step, own) {
-    return this.changeNow(this.planStep?.(step, own) ?? ((session) => session.apply(step)), own);
+    return this.changeNow(this.comparison?.planStep(step, own) ?? ((session) => session.apply(step)), own);
   }
 
   /**

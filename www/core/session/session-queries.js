@@ -1,6 +1,7 @@
 // What a session can tell about its run at the current moment. No query changes the run.
 
 import { withBareClaims } from '../texts/bare-claim.js';
+import { toRanges } from './shared-lists.js';
 
 /** @typedef {import('./wasm.js').Core} Core */
 /** @typedef {import('../model/types.js').View} View */
@@ -41,6 +42,12 @@ export class SessionQueries {
   scriptPosition = NO_SCRIPT;
   /** A warning about the run that was opened last. @type {string | undefined} */
   notice;
+  /** Whether that run has opened whole, and replays as it did when it was saved. */
+  isAsSaved = true;
+  /** What came with that run. @type {Pick<import('./saved-session.js').SavedSession, 'story' | 'stage'>} */
+  origin = {};
+  /** How often the user has changed the run or its branches since it opened. Moving through time doesn't count. */
+  editCount = 0;
   /** Set after a panic. @type {import('./step-log.js').PanicReport | undefined} */
   failure;
   /** What the simulation has thrown last. @type {any} */
@@ -195,15 +202,13 @@ export class SessionQueries {
     return this.query((core) => core.goal());
   }
 
-  /**
-   * Every branch as a scenario.
-   *
-   * @returns {import('./autosave-store.js').SavedSession}
-   */
-  exportBranches() {
-    /** @type {[name: string, text: string][]} */
-    const pairs = this.query((core) => core.saved_branches()) ?? [];
-    const current = this.branches().findIndex((branch) => branch.current);
-    return { branches: pairs.map(([name, text]) => ({ name, text })), current: Math.max(0, current) };
+  /** The current branch as a scenario, and which of its lines are steps of the user. */
+  saveBranch() {
+    return { text: this.script(), byHand: toRanges(this.query((core) => core.lines_by_hand()) ?? []) };
+  }
+
+  /** Whether the current branch is the scenario that was opened, without a step of the user, even in its future. */
+  get isUnchanged() {
+    return this.query((core) => core.is_unchanged()) === true;
   }
 }

@@ -14,7 +14,7 @@ import { trimEvents } from '../model/event-list.js';
 import { markJoiningNodes } from '../model/membership.js';
 import { ENGLISH, loadFormerSentences } from '../texts/languages.js';
 import { recordViews, runToGoal } from './long-run.js';
-import { importBranches, openScenario, wordNotices } from './open-scenario.js';
+import { importBranches, openRun, wordNotices } from './open-scenario.js';
 import { CANCELLED, DONE, NO_SUCH_MOMENT, STOPPED, messageOf, refused, toErrorText } from './result.js';
 import { RunCopy } from './run-copy.js';
 import { NO_SCENARIO, NO_SCRIPT, SessionQueries } from './session-queries.js';
@@ -24,7 +24,9 @@ import { runSlice, whenReady } from './time-slice.js';
 
 /** @typedef {import('./wasm.js').Wasm} Wasm */
 /** @typedef {import('./wasm.js').Core} Core */
-/** @typedef {import('./autosave-store.js').SavedBranch} SavedBranch */
+/** @typedef {import('./saved-session.js').SavedBranch} SavedBranch */
+/** @typedef {import('./saved-session.js').SavedSession} SavedSession */
+/** @typedef {import('./open-scenario.js').Notices} Notices */
 /** @typedef {import('./long-run.js').LongRun} LongRun */
 /** @typedef {import('../model/types.js').View} View */
 /** @typedef {import('../model/types.js').Settings} Settings */
@@ -84,6 +86,8 @@ export class Session extends SessionQueries {
   onLongRun;
   /** @type {((step: string) => void) | undefined} called after each step of the user */
   onStep;
+  /** @type {(() => void) | undefined} called just before another run takes the place of this one */
+  onReplace;
   /** Whether the simulation is on a long travel. `view` stays at its start. */
   isTravelling = false;
 
@@ -104,19 +108,22 @@ export class Session extends SessionQueries {
   }
 
   /**
-   * The actions of a session that can be cancelled, returning a `Result` in place of an `ErrorText`. This is a static
-   * method, so that a script with a session finds only one form of each action.
+   * The actions of a session that can be cancelled or that only the app needs, returning a `Result` in place of an
+   * `ErrorText`. This is a static method, so that a script with a session finds only one form of each action.
    *
    * @param {Session} session
    */
   static withResults(session) {
     return {
       start: (/** @type {Settings} */ settings) => session.#start(settings),
-      open: (/** @type {string} */ text) => session.#open(text),
+      open: (/** @type {SavedSession} */ saved) => session.#open(saved),
       importBranches: (/** @type {SavedBranch[]} */ runs) => session.#importBranches(runs),
       travel: (/** @type {SeekTarget} */ goal) => session.#travel(goal),
       seekStep: (/** @type {number} */ steps, { budget = FIRST_SLICE } = {}) => session.#travel('steps', steps, budget),
       seekTime: (/** @type {number} */ now) => session.#travel('time', toSimulationTime(now)),
+      pass: () => session.#edit((core) => core.pass()),
+      undoTo: (/** @type {{ steps: number, now: number }} */ { steps, now }) =>
+        session.#edit((core) => core.undo_to(steps, now)),
     };
   }
 
@@ -134,11 +141,14 @@ export class Session extends SessionQueries {
    * A copy of the current branch. Static, like `withResults`.
    *
    * @param {Session} session
+   * @param {{ isFromStart?: boolean }} [how] whether it is a new run of the branch's scenario instead
    */
-  static copyRun(session) {
+  static copyRun(session, { isFromStart = false } = {}) {
     /** @type {Core | undefined} */
-    const core = session.query((own) => own.copy_for_replay());
-    return new RunCopy(session, core, (error) => session.#handleError(error));
+    const core = session.query((own) => (isFromStart ? own.copy_from_start() : own.copy_for_replay()));
+    const copy = new RunCopy(session, core, (error) => session.#handleError(error));
+    if (isFromStart) copy.refresh();
+    return copy;
   }
 
   /** Oldest first. After a jump they are read only on demand: that takes longer than the jump, and the stage needs none. */
@@ -187,7 +197,7 @@ export class Session extends SessionQueries {
       this.#failToOpen(settings, error);
       return STOPPED;
     }
-    this.#replaceCore(core, settings);
+    this.#replaceCore(core, { settings });
     return DONE;
   }
 
@@ -198,20 +208,24 @@ export class Session extends SessionQueries {
    * @returns {Promise<ErrorText>} an error can have further lines that quote the text
    */
   async open(text) {
-    return toErrorText(await this.#open(text));
+    return toErrorText(await this.#open({ run: { text } }));
   }
 
   /**
-   * @param {string} text
-   * @returns {Promise<Result & { notices?: import('./open-scenario.js').Notices }>}
+   * @param {SavedSession} saved
+   * @returns {Promise<Result & { notices?: Notices }>}
    */
-  async #open(text) {
-    if (!(await this.#isLastRequest(loadFormerSentences(text)))) return CANCELLED;
-    const opened = await openScenario(this.wasm, text, (core) => this.#runToGoal(core));
+  async #open({ run, story, stage }) {
+    const texts = run.tree ? String(run.tree.scenarios) : run.text;
+    if (!(await this.#isLastRequest(loadFormerSentences(texts)))) return CANCELLED;
+    const opened = await openRun(this.wasm, run, (core) => this.#runToGoal(core));
     switch (opened.status) {
-      case 'opened':
-        this.#replaceCore(opened.core, undefined, wordNotices(opened.notices, ENGLISH).join(' ') || undefined);
+      case 'opened': {
+        // Scenes describe the steps of the run that was saved.
+        const origin = { story, stage: opened.notices.mismatch ? undefined : stage };
+        this.#replaceCore(opened.core, { origin, notices: opened.notices });
         return { ...DONE, notices: opened.notices };
+      }
       case 'panicked':
         this.#failToOpen(this.settings, opened.panic);
         return STOPPED;
@@ -239,6 +253,7 @@ export class Session extends SessionQueries {
       travel: (core) => this.#runToGoal(core),
       addBranch: (core, name) => this.#call((own) => own.import_branch(core, name)),
     });
+    this.editCount += 1;
     this.#refresh();
     return result;
   }
@@ -272,17 +287,23 @@ export class Session extends SessionQueries {
 
   /**
    * @param {Core} core
-   * @param {Settings} [settings] undefined if the core knows them, from a scenario
-   * @param {string} [notice]
+   * @param {object} run
+   * @param {Settings} [run.settings] undefined if the core knows them, from a scenario
+   * @param {Session['origin']} [run.origin]
+   * @param {Notices} [run.notices]
    */
-  #replaceCore(core, settings, notice) {
+  #replaceCore(core, { settings, origin = {}, notices }) {
+    this.onReplace?.();
     const old = this.failure ? undefined : this.#core;
     // A long run takes its time to free. After a panic, no core may be touched.
     if (old) setTimeout(() => this.failure || old.free());
     this.#core = core;
     this.failure = undefined;
     this.isTravelling = false;
-    this.notice = notice;
+    this.notice = (notices && wordNotices(notices, ENGLISH).join(' ')) || undefined;
+    this.isAsSaved = !notices?.mismatch && !notices?.lostBranch;
+    this.origin = origin;
+    this.editCount = 0;
     this.#stepLog.clear();
     this.#firstSlot = undefined;
     this.scenario = NO_SCENARIO;
@@ -487,6 +508,7 @@ export class Session extends SessionQueries {
       this.#stepLog.removeLast();
       return result;
     }
+    this.editCount += 1;
     if (!live || this.#stepLog.hasScenario) this.#stepLog.keepScenario(this.script());
     this.#refresh({ hasJumped: !live || this.view.timeline.branch !== branch });
     this.onStep?.(step);
@@ -499,21 +521,21 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   undo() {
-    return toErrorText(this.#jump((core) => core.undo()));
+    return toErrorText(this.#edit((core) => core.undo()));
   }
 
   /**
-   * Like `undo`, but for all steps of an action such as Disconnect, also in a saved run.
+   * Like `undo`, but for all steps of an action such as Disconnect.
    *
    * @returns {ErrorText}
    */
   undoAction() {
-    return toErrorText(this.#jump((core) => core.undo_action()));
+    return toErrorText(this.#edit((core) => core.undo_action()));
   }
 
   /** @returns {ErrorText} */
   redo() {
-    return toErrorText(this.#jump((core) => core.redo()));
+    return toErrorText(this.#edit((core) => core.redo()));
   }
 
   /**
@@ -523,7 +545,7 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   restartGoal(showsSolution) {
-    return toErrorText(this.#jump((core) => (showsSolution ? core.show_solution() : core.restart_goal())));
+    return toErrorText(this.#edit((core) => (showsSolution ? core.show_solution() : core.restart_goal())));
   }
 
   /**
@@ -531,7 +553,7 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   switchBranch(id) {
-    const result = this.#jump((core) => core.switch(id));
+    const result = this.#edit((core) => core.switch(id));
     this.#stepLog.keepScenario(this.script());
     return toErrorText(result);
   }
@@ -542,7 +564,7 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   renameBranch(id, name) {
-    return toErrorText(this.#jump((core) => core.rename(id, name)));
+    return toErrorText(this.#edit((core) => core.rename(id, name)));
   }
 
   /**
@@ -550,17 +572,18 @@ export class Session extends SessionQueries {
    * @returns {ErrorText}
    */
   deleteBranch(id) {
-    return toErrorText(this.#jump((core) => core.delete(id)));
+    return toErrorText(this.#edit((core) => core.delete(id)));
   }
 
   /**
-   * Makes a call after which the session can be at any moment of any branch, so its events are read again.
+   * Changes the branches. The session can then be at any moment of any of them, so its events are read again.
    *
-   * @param {(core: Core) => void} jump
+   * @param {(core: Core) => void} edit
    * @returns {Result}
    */
-  #jump(jump) {
-    const result = this.#call(jump);
+  #edit(edit) {
+    const result = this.#call(edit);
+    if (result.status === 'done') this.editCount += 1;
     this.#refresh({ hasJumped: true });
     return result;
   }

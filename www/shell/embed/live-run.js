@@ -19,6 +19,7 @@ import { keepUsedRightClicks } from './used-right-clicks.js';
  *
  * @typedef {object} RunSource
  * @property {string} [text] a scenario to open instead of the one that the attributes name
+ * @property {import('../../core/session/shared-lists.js').Ranges} [byHand] its lines that are steps of the reader
  * @property {string | null} [name] of the element's built-in scenario, if it has one
  * @property {import('../../core/model/moment.js').Moment} [moment] where it opens
  * @property {Session} [session] a cluster that has started already
@@ -87,7 +88,7 @@ export class LiveRun {
    * @throws {Error} if the run cannot be opened. Its message is English, and its `translation` is for the reader.
    */
   static async open(context, source, language, panelNames = []) {
-    const { moment, session: started } = source;
+    const { byHand, moment, session: started } = source;
     const text = source.text ?? (await fetchScenario(context.element, source.name));
     const { attributes, signal } = context;
     const wasm = await loadWasm();
@@ -112,7 +113,7 @@ export class LiveRun {
       throw Object.assign(new Error(messageOf(result)), { translation });
     };
     if (text !== undefined) {
-      const result = await app.openWithResult('open', text, { isPaused: true });
+      const result = await app.openWithResult('open', text, { isPaused: true, byHand });
       if (!isAccepted(result)) closeAndThrow(result, 'open');
       run.#text = text;
     }

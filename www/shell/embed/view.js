@@ -35,6 +35,7 @@ import { addIsolatedStyles } from './isolated-styles.js';
  *
  * @typedef {object} Opening
  * @property {string} [text] the same run as it was before, as a scenario that opens at its moment
+ * @property {import('../../core/session/shared-lists.js').Ranges} [byHand] its lines that are steps of the reader
  * @property {string} [scene] another scene
  * @property {boolean} [hasNewScene] whether the attribute `scene` has changed meanwhile, which then decides
  * @property {{ position: StoryPlayer['position'], isPaused: boolean }} [picture] where in `scene` to go on
@@ -238,7 +239,7 @@ export class ElementView {
     if (!this.run) return { scene };
     // A saved run has lost the boundaries of its scenes, so a story that nobody has changed opens from its source.
     const isUnchanged = this.#content?.liveScenes?.isUnchanged && !this.#content.isAtMoment;
-    return isUnchanged ? { scene, isLive: this.#opening?.isLive } : { text: this.run.app.session.script() };
+    return isUnchanged ? { scene, isLive: this.#opening?.isLive } : this.run.app.session.saveBranch();
   }
 
   #applyControls() {
@@ -406,7 +407,7 @@ export class ElementView {
    * @returns {Promise<Content>}
    */
   async #openLab(opening, inline) {
-    const { text, session } = opening;
+    const { text, byHand, session } = opening;
     const content = this.#createContent('lab');
     const [{ LabElement }, context, language] = await Promise.all([
       import('./lab-element.js').then(withTexts),
@@ -415,7 +416,7 @@ export class ElementView {
     ]);
     content.page.lang = language.tag;
     const moment = text === undefined ? await this.#readMoment() : undefined;
-    const source = { text: text ?? inline, name: this.#get('scenario'), moment, session };
+    const source = { text: text ?? inline, byHand, name: this.#get('scenario'), moment, session };
     const lab = await LabElement.open(context, source, language);
     content.story = lab;
     content.run = lab.run;
@@ -429,7 +430,7 @@ export class ElementView {
    * @returns {Promise<Content>}
    */
   async #openStory(opening, inline) {
-    const { text, isLive } = opening;
+    const { text, byHand, isLive } = opening;
     const name = builtInName(this.#element, inline !== undefined);
     const moment = text === undefined ? await this.#readMoment() : undefined;
     // Other shipped scenarios have no scenes of their own, and run live.
@@ -450,7 +451,7 @@ export class ElementView {
         import('./live.js').then(withTexts),
         this.#createContext(content),
       ]);
-      const live = await openLive(context, { text: text ?? inline, name, moment }, language);
+      const live = await openLive(context, { text: text ?? inline, byHand, name, moment }, language);
       content.liveScenes = live.scenes;
       content.run = live.run;
       scenes = live.scenes;

@@ -3,12 +3,12 @@
 // The Lab and all dialogs load when the user opens them first.
 
 import { App } from '../../core/session/app.js';
+import { messageOf } from '../../core/session/result.js';
 import { SessionPlayer } from '../../core/session/session-player.js';
 import { Session } from '../../core/session/session.js';
 import { parseOptions } from '../../core/session/url-options.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { SharedRuns } from './shared-runs.js';
-import { storageOfEntry } from './tab-storage.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { replaceOptions } from '../../core/widgets/address.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
@@ -22,6 +22,7 @@ import { Views } from './views.js';
 /** @typedef {import('../../core/session/panels.js').PanelRequests} PanelRequests */
 /** @typedef {import('../../core/session/panels.js').PlainPanelName} PlainPanelName */
 /** @typedef {import('../../core/session/wasm.js').Wasm} Wasm */
+/** @typedef {import('./saved-work.js').SavedWork} SavedWork */
 
 /** The dialogs to which other pages link, with `?show=`. @type {Map<string | null, PlainPanelName>} */
 const DIALOG_LINKS = new Map([
@@ -42,7 +43,7 @@ const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`
 export function load() {
   watchLoadErrors();
   const modules = [
-    import('../../core/session/autosave.js'),
+    import('./saved-work.js'),
     import('../../core/session/menus.js'),
     location.hash && import('../../core/session/share-link.js'),
   ];
@@ -77,21 +78,27 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
 
   const views = new Views(app, stage, frontPage, () => sharedRuns.hasUnreadLink);
   const { place } = views;
-  const dialogs = new Dialogs(app, place);
+  /** @type {Promise<SavedWork> | undefined} */
+  let loadingWork;
+  const loadWork = () =>
+    (loadingWork ??= import('./saved-work.js')
+      .then(withTexts)
+      .then(({ SavedWork }) => new SavedWork(views.scenes, stage, place)));
+  const dialogs = new Dialogs(app, views, loadWork);
   /** @type {SharedRuns} */
-  const sharedRuns = new SharedRuns(app, place);
+  const sharedRuns = new SharedRuns(app, place, loadWork);
   const openAddress = async () => {
     // The front page restores nothing, so it does not wait for the autosave.
     const opening = frontPage && !resumes ? views.start({ isFresh: true }) : undefined;
-    const autosave = await (dialogs.autosave = Promise.resolve(opening).then(() => loadAutosave(app, place)));
+    await opening;
+    const work = await loadWork();
     const { runId } = session;
-    const error = await autosave.restore(resumes, place.id === undefined);
+    const error = await work.autosave.restore(resumes, place.id === undefined);
     // The user's own changes are more important than the link with which they began.
     const isFresh = session.runId === runId && !(await sharedRuns.openLink());
     await (opening ?? views.start({ isFresh }));
     if (error) app.setFeedback(app.defaultPlace, error);
-    autosave.start((reason) => app.setFeedback(app.defaultPlace, reason));
-    place.save = () => autosave.save();
+    work.start();
   };
   await app.load(() => place.follow(openAddress));
   const { actionWithKey } = (await menus) ?? {};
@@ -108,16 +115,6 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
     app.show(dialog);
   }
   return views.scenes;
-}
-
-/**
- * @param {App} app
- * @param {import('./place.js').Place} place
- */
-async function loadAutosave(app, place) {
-  const { Autosave, AutosaveStore } = await import('../../core/session/autosave.js').then(withTexts);
-  const tabStore = new AutosaveStore(() => storageOfEntry(place.id));
-  return new Autosave(app, new AutosaveStore(), tabStore, () => place.id);
 }
 
 /** @param {App} app */
@@ -146,14 +143,13 @@ function addThemeCommands(app) {
 /** The dialogs of the page. */
 class Dialogs {
   #host = find('dialogs');
-  /** @type {Promise<import('../../core/session/autosave.js').Autosave> | undefined} */
-  autosave;
 
   /**
    * @param {App} app
-   * @param {import('./place.js').Place} place
+   * @param {Views} views
+   * @param {() => Promise<SavedWork>} loadWork
    */
-  constructor(app, place) {
+  constructor(app, views, loadWork) {
     const host = this.#host;
     /**
      * @template {keyof DialogRequests} Name
@@ -168,20 +164,25 @@ class Dialogs {
         }),
       );
     add('sessions', async () => {
-      const autosave = await this.autosave;
-      if (!autosave) return;
-      const { sessions } = autosave;
-      if (sessions.length === 1) app.finish(app.defaultPlace, await autosave.open(sessions[0]));
-      else (await import('./dialogs/sessions.js').then(withTexts)).openSessions(host, app, autosave);
+      const work = await loadWork();
+      const { sessions } = work.autosave;
+      if (sessions.length !== 1) {
+        (await import('./dialogs/sessions.js').then(withTexts)).openSessions(host, app, work);
+        return;
+      }
+      const error = messageOf(await work.resume(sessions[0]));
+      if (error) app.setFeedback(app.defaultPlace, error);
     });
     add('seek', async () => (await import('./dialogs/seek.js').then(withTexts)).openSeek(host, app));
     add('branches', async () =>
       (await import('../../core/dialogs/branches.js').then(withTexts)).openBranches(host, app),
     );
-    add('share', async (request) =>
-      (await import('./dialogs/share.js').then(withTexts)).openShare(host, app, request?.text),
-    );
-    add('open-file', async () => (await import('./dialogs/share.js').then(withTexts)).openShare(host, app, '', true));
+    const share = async (/** @type {{ refusedText?: string, wantsToOpen?: boolean }} */ request) => {
+      const [{ openShare }, work] = await Promise.all([import('./dialogs/share.js').then(withTexts), loadWork()]);
+      openShare(host, { work, shared: views.shared, ...request });
+    };
+    add('share', (request) => share({ refusedText: request?.text }));
+    add('open-file', () => share({ wantsToOpen: true }));
     add('check', async (request) => {
       const { isTestRun, keepRun } = await import('../../addons/tester/dropped-run.js');
       if (request?.file && (await isTestRun(request.file))) return location.assign(await keepRun(request.file));
@@ -189,7 +190,7 @@ class Dialogs {
       const dialog = host.querySelector('.check-dialog');
       // The history checker has no translations.
       dialog?.setAttribute('lang', 'en');
-      place.addDialog('check', dialog);
+      views.place.addDialog('check', dialog);
     });
     add('help', async () => (await import('./dialogs/help.js').then(withTexts)).openHelp(host, app));
   }

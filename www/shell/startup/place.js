@@ -17,7 +17,8 @@ import {
 /**
  * What the page shows.
  *
- * @typedef {{ view: string, isFrontPage: boolean, story?: { name: string, scene?: string }, isFresh: boolean }} Shown
+ * @typedef {{ view: string, isFrontPage: boolean, story?: { name: string, scene?: string, event?: string },
+ *   isFresh: boolean }} Shown
  */
 
 const root = document.documentElement;
@@ -123,16 +124,18 @@ export class Place {
     if (isOtherRun) {
       const lasting = LASTING.map((name) => [name, url.searchParams.get(name) ?? undefined]);
       url = withOptions(pageUrl(), { ...Object.fromEntries(lasting), view });
-      if (scenario.lines.length > 0) this.#push(url);
-      else writeSettings(url, settings);
+      if (scenario.lines.length === 0) writeSettings(url, settings);
+      this.#push(url);
     } else if (runId !== this.#runId) url.hash = '';
 
     // Break it keeps its address from run to run, but that must not name a story that it has left.
     if (view === 'break' && runId !== this.#runId && !story)
       url = withOptions(url, { story: undefined, scene: undefined });
-    // A changed story keeps the last scene that its address can name. Only links from Share name an event.
-    if (story)
-      url = withOptions(url, { story: story.name, event: undefined, ...(story.scene && { scene: story.scene }) });
+    if (story) {
+      const { name, scene, event } = story;
+      // A changed story keeps the last scene that its address can name.
+      url = withOptions(url, { story: name, event, time: undefined, ...(scene && { scene }) });
+    }
 
     this.#runId = runId;
     this.#view = view;

@@ -9,15 +9,18 @@ import { listenToDrops } from '../../core/widgets/drop.js';
 
 export class SharedRuns {
   #app;
+  #loadWork;
   /** The run that was open when a link could not be read. @type {number | undefined} */
   #unreadAt;
 
   /**
    * @param {App} app
    * @param {import('./place.js').Place} place
+   * @param {() => Promise<import('./saved-work.js').SavedWork>} loadWork
    */
-  constructor(app, place) {
+  constructor(app, place, loadWork) {
     this.#app = app;
+    this.#loadWork = loadWork;
     // The user has been at an entry that has an ID, and place.js returns there.
     addEventListener('hashchange', () => currentEntry() || app.load(() => place.follow(() => this.openLink())));
     listenToDrops((dropped) =>
@@ -25,7 +28,7 @@ export class SharedRuns {
         const { findHistory, readDropped } = await import('../../core/dialogs/files.js').then(withTexts);
         const file = await findHistory(dropped);
         if (file) app.show('check', { file });
-        else await this.#open(await readDropped(app.session.wasm, dropped, app.language.tag));
+        else await this.#open(await readDropped(app.session.wasm, dropped, app.language.tag), dropped.files[0]?.name);
       }),
     );
   }
@@ -50,11 +53,12 @@ export class SharedRuns {
    * After an error the user can correct the text in the dialog "Share and open".
    *
    * @param {TextOrError} result
+   * @param {string} [file] its name
    */
-  async #open({ text, error, warning }) {
+  async #open({ text, error, warning }, file) {
     const app = this.#app;
     if (text === undefined) app.setFeedback('open', error);
-    else if (await app.open('open', text, { isPaused: true, warning })) {
+    else if (await (await this.#loadWork()).openText(text, { warning, file })) {
       /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog[open]'))?.close();
       return;
     }

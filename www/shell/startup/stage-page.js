@@ -68,7 +68,7 @@ export function createStage(root, language, goLive) {
 export async function playRecording(stage, keys) {
   const query = new URLSearchParams(location.search);
   const name = query.get('story') ?? FIRST_STORY;
-  const opensOther = location.hash.startsWith('#v') || LECTURE_OPTIONS.some((option) => query.has(option));
+  const opensOther = location.hash.startsWith('#v') || ['time', ...LECTURE_OPTIONS].some((option) => query.has(option));
   if (document.documentElement.dataset.view !== 'stage' || opensOther || isNewer('link', query.get('format'))) return;
   // Without its recording the story runs live. So does a task, which begins with a change.
   const recording = isRecorded(name) ? await loadRecording(name).catch(() => undefined) : undefined;

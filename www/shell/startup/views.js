@@ -1,11 +1,14 @@
 // The three views of a run: the stage for everybody, the Lab with all instruments, and Break it.
 
 import { fileTexts } from '../../core/model/texts/files.js';
+import { editScenario } from '../../core/session/edit-scenario.js';
+import { restart } from '../../core/session/restart.js';
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { isNewer } from '../../core/model/formats.js';
 import { localVocabulary } from '../../core/model/vocabulary.js';
 import { withTexts } from '../../core/texts/catalogs.js';
+import { LOST_WRITE_STORY } from '../front-page/lost-write-story.js';
 import { frontPageRun } from '../front-page/run.js';
 import { findHeader, showTitle } from './header.js';
 import { introduceScenarios } from './introduction.js';
@@ -42,7 +45,7 @@ export class Views {
   /** Break it, once it has loaded. It translates the titles that it gives. @type {{ runTitle?: string } | undefined} */
   #breakView;
   #query = new URLSearchParams(location.search);
-  #hasRunLink = location.hash.startsWith('#v');
+  #linksToMoment = location.hash.startsWith('#v') || this.#query.has('time');
   /** @type {import('../../teaching/lecture/lecture.js').Lecture | undefined} */
   #lecture;
   /** The file of that lecture. @type {string | undefined} */
@@ -51,12 +54,8 @@ export class Views {
   #questions;
   #frontPage;
   #page = find('stage-page');
-  /**
-   * The shipped story that runs, unless the user has changed it.
-   *
-   * @type {{ name: string, runId: number } | undefined}
-   */
-  #story;
+  /** The run for which Break it counts the lost writes. @type {number | undefined} */
+  #countedRun;
 
   /**
    * @param {App} app
@@ -76,6 +75,7 @@ export class Views {
     this.place = new Place(app, () => this.#describe(hasUnreadLink()));
     stage.subscribe(() => this.place.update());
     for (const source of [app, stage]) source.subscribe(() => showTitle(this.#title));
+    app.subscribe(() => this.#countLostWrites());
     introduceScenarios(app.session, stage);
     this.#addViewPanels();
     this.#addMenus();
@@ -103,13 +103,14 @@ export class Views {
     const app = this.#app;
     app.addPanel('stage', () => app.load(() => this.#show('stage')));
     app.addPanel('lab', () => app.load(() => this.#show('lab')));
-    app.addPanel('break', ({ name, text, onOpen }) => app.load(() => this.#playInBreakIt(name, text).then(onOpen)));
+    app.addPanel('break', ({ name, text }) => app.load(() => this.#playInBreakIt(name, text)));
     // Unless the Lab has this panel itself, Break it searches from its moment.
     app.addPanel('find', (request) => app.load(() => this.#show('break').then(() => app.show('search', request))));
     // The Lab has this panel itself while it is visible.
     app.addPanel('compare', () =>
       app.load(() => this.#show('lab').then(() => app.show('header', { field: 'beside' }))),
     );
+    app.addPanel('compared', () => app.load(() => this.#show('lab').then(() => app.show('picture', { name: 'ring' }))));
     app.addPanel('future', (request) => app.load(() => this.#show('lab').then(() => app.show('causes', request))));
     app.addPanel('switch-view', () => app.show(this.#current === 'lab' ? 'stage' : 'lab'));
     app.addPanel('scenarios', () =>
@@ -156,7 +157,7 @@ export class Views {
     if (this.#query.has('questions')) this.#stage.setControls('step', true);
     const view = this.#query.get('view');
     await this.#openAddress(isFresh);
-    if (this.#hasRunLink) await this.#pauseSharedRun();
+    if (this.#linksToMoment && !this.#app.session.origin.stage?.scenes) await this.#pauseSharedRun();
     if (isNewerLink) this.#refuse(fileTexts(this.#app.language.tag).newer.link);
     else if (SETTINGS.some(isNewerPreference)) this.#refuse(fileTexts(this.#app.language.tag).newer.preference);
     else if (view && !VIEWS.includes(view)) this.#refuse(this.#texts.unknownView({ view, views: VIEWS.join(', ') }));
@@ -184,9 +185,10 @@ export class Views {
     if (view !== 'stage' && !(isFresh && story)) return this.#show(view);
     const [lecture, presenter, projector] = LECTURE_OPTIONS.map((name) => this.#query.get(name));
     if (lecture ?? presenter ?? projector) return this.#openLecture({ name: lecture, presenter, projector });
-    // After a reload the run is at its own moment.
-    const scene = isFresh || this.#app.session.view.steps === 0 ? this.#query.get('scene') : null;
-    if (isFresh) await this.#app.load(() => this.#openStory(story ?? FIRST_STORY));
+    // A link or a reload has brought the run to its own moment.
+    const { view: moment, origin } = this.#app.session;
+    const scene = isFresh || (moment.steps === 0 && !origin.stage) ? this.#query.get('scene') : null;
+    if (isFresh) await this.#app.load(() => this.#openStory(story ?? FIRST_STORY, this.#query));
     // The stage finds the moment of a scene, also for the other views.
     if (view === 'stage' || scene) await this.#goToScene(scene);
     if (view === 'lab' && scene && !this.#stage.playState.isPaused) this.#stage.finishMotion();
@@ -207,7 +209,7 @@ export class Views {
   async #continueRecording(name) {
     await this.#app.load(() => this.#openStory(name));
     // After an error the stage shows it, with the cluster that the page has started.
-    await (this.#story ? this.#stage.continueWith(this.#scenes) : this.#stage.open(this.#scenes));
+    await (this.#app.session.origin.story ? this.#stage.continueWith(this.#scenes) : this.#stage.open(this.#scenes));
   }
 
   get #texts() {
@@ -223,14 +225,20 @@ export class Views {
     return /** @type {ViewName} */ (document.documentElement.dataset.view);
   }
 
-  /** @param {string} name */
-  async #openStory(name) {
-    const text = await fetchScenario(name, this.#app.language.tag);
-    if (!(await this.#app.open('open', text, { isPaused: true }))) {
-      if (this.#app.feedback('open')) this.#refuse(this.#app.feedback('open'));
-      return;
-    }
-    this.#story = { name, runId: this.#app.session.runId };
+  /**
+   * @param {string} story
+   * @param {URLSearchParams} [query] of a link, which can name a moment outside the story's scenes
+   */
+  async #openStory(story, query) {
+    const app = this.#app;
+    const { session } = app;
+    const whole = await fetchScenario(story, app.language.tag);
+    const [time, event] = ['time', 'event'].map((name) => /^\d+$/.exec(query?.get(name) ?? '')?.[0]);
+    const text = time ? editScenario(session.wasm, whole, { opens_at: `${time}us` }) : whole;
+    const hasOpened = await app.open('open', text, { isPaused: true, story });
+    if (!hasOpened && app.feedback('open')) this.#refuse(app.feedback('open'));
+    // Several events can happen at one time.
+    if (hasOpened && time && Number(event) < session.view.steps) await app.seekStep(Number(event));
   }
 
   /**
@@ -283,10 +291,8 @@ export class Views {
   async #playInBreakIt(name, text) {
     // The view comes first, so that the browser's Back returns to the run that was open before.
     await this.#show('break');
-    const hasOpened = await this.#app.open('bugs', text, { isPaused: true });
     // With its name, the address and Share can link to the story and its scenes.
-    if (hasOpened) this.#story = { name, runId: this.#app.session.runId };
-
+    await this.#app.open('bugs', text, { isPaused: true, story: name });
     await this.#stage.whenReady();
     this.#stage.playback.play();
     // Share is offered at the end of the story, and must not wait for the network then.
@@ -294,6 +300,22 @@ export class Views {
       import('./dialogs/links.js').then(withTexts),
       import('../../core/widgets/menu.js').then(withTexts),
     ]);
+  }
+
+  /** The front page's challenge ends in Break it, with its count of writes. */
+  #countLostWrites() {
+    const { runId, origin } = this.#app.session;
+    const isDue = this.#current === 'break' && origin.story === LOST_WRITE_STORY;
+    const isCounted = this.#countedRun === runId;
+    this.#countedRun = isDue ? runId : undefined;
+    if (!isDue || isCounted) return;
+    this.#app.load(async () => {
+      const [{ Challenge }] = await Promise.all([
+        import('../front-page/path/challenge.js').then(withTexts),
+        loadLateStyles(),
+      ]);
+      new Challenge(this.#stage, this.#app).countLostWrites();
+    });
   }
 
   async #record() {
@@ -358,12 +380,17 @@ export class Views {
     else this.#app.setFeedback(this.#app.defaultPlace, this.#texts.noQuestion);
   }
 
-  /** The name of the shipped story that is visible, if the user has changed nothing. */
-  get #visibleStory() {
-    const { runId, view } = this.#app.session;
-    const isUnchanged = this.#story?.runId === runId && view.timeline.branches === 1 && this.#scenes.isScripted;
-    // Only `say` lines give scenes numbers that last.
-    return isUnchanged && this.#scenes.total && this.#stage.isVisible ? this.#story?.name : undefined;
+  /** The name of the shipped story, if the branch on screen is that story as it was written. */
+  get #unchangedStory() {
+    const { session } = this.#app;
+    return session.origin.story && session.isUnchanged ? session.origin.story : undefined;
+  }
+
+  /** That name, if the stage shows one of the story's scenes. Only `say` lines give scenes numbers that last. */
+  get #storyOnStage() {
+    const { names, current, isOutdated } = this.#scenes;
+    const showsScene = this.#stage.isVisible && !isOutdated && names.length > 0 && current?.hasLines;
+    return showsScene ? this.#unchangedStory : undefined;
   }
 
   async #embed() {
@@ -376,20 +403,39 @@ export class Views {
     const recording = { epoch: session.vocabulary.epoch, scenes: current ? [...earlier, current] : [] };
     const hasQuestions = session.outline.questions.length > 0;
     // The attribute `scene` names the end of a scene, so a moment inside one needs the text of the run.
-    const story = this.#pausedEvent === undefined ? this.#visibleStory : undefined;
+    const story = this.#pausedEvent === undefined ? this.#storyOnStage : undefined;
     const endsScene = this.#pausedEvent === undefined && this.#stage.isVisible;
     const scenario = ownScenario(session, endsScene ? this.#scenes : undefined);
     const moment = { story, scene: id, ...scenario, hasQuestions, recording, hidden: this.#stage.hidden };
     openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment, this.#app.language);
   }
 
-  /** The scene on screen, if a link to a shipped story shows the same. */
-  get #shippedScene() {
-    if (this.#current === 'lab') return undefined;
-    const story = this.#visibleStory;
-    const ofStory = story ? { story, scene: this.#scenes.id } : undefined;
-    const shipped = this.#lecture && this.#current === 'stage' ? this.#lecture.shippedScene : ofStory;
-    return shipped && { ...shipped, event: this.#pausedEvent };
+  /**
+   * What Share needs for its link and its file.
+   *
+   * @returns {import('./dialogs/links.js').Shared}
+   */
+  get shared() {
+    return { scenes: this.#scenes, stage: this.#stage, shipped: this.#shippedMoment };
+  }
+
+  /**
+   * The moment on screen, if a link to a shipped story shows the same.
+   *
+   * @returns {import('./dialogs/links.js').ShippedMoment | undefined}
+   */
+  get #shippedMoment() {
+    const { session, player } = this.#app;
+    if (this.#lecture && this.#current === 'stage') {
+      const scene = this.#lecture.shippedScene;
+      return scene && { ...scene, event: this.#pausedEvent };
+    }
+    const onStage = this.#current === 'lab' ? undefined : this.#storyOnStage;
+    if (onStage) return { story: onStage, scene: this.#scenes.id, event: this.#pausedEvent };
+
+    // A task may show its solution, and a comparison has further clusters.
+    const story = session.outline.task === undefined && !player.comparison ? this.#unchangedStory : undefined;
+    return story ? player.readNow(({ view }) => ({ story, time: view.now, event: view.steps })) : undefined;
   }
 
   /** The number of the event at which the reader has paused inside a scene. */
@@ -400,7 +446,7 @@ export class Views {
 
   async #showQrCode() {
     const [{ showQrCode }] = await Promise.all([import('./dialogs/qr-code.js').then(withTexts), loadLateStyles()]);
-    await showQrCode(find('dialogs'), this.#app.session, this.#shippedScene);
+    await showQrCode(find('dialogs'), this.shared);
   }
 
   /**
@@ -431,7 +477,7 @@ export class Views {
    */
   async #openShareMenu(button) {
     const { linkTo } = await import('./dialogs/links.js').then(withTexts);
-    const link = await linkTo(this.#app, this.#shippedScene).catch(() => undefined);
+    const link = await linkTo(this.shared).catch(() => undefined);
     const status = /** @type {Element} */ (findHeader().querySelector('[aria-live]'));
     await this.#openMenu(button, shareMenu(this.#app, link, status));
   }
@@ -439,8 +485,8 @@ export class Views {
   async #startOver() {
     const { session } = this.#app;
     if (this.#frontPage?.isOpen) await this.#frontPage.startOver(this.#scenes, frontPageRun);
-    else if (this.#story?.runId === session.runId) await this.#openStory(this.#story.name);
-    else if (session.scenario.lines.length === 0) await this.#app.start(session.settings);
+    else if (session.origin.story) await this.#openStory(session.origin.story);
+    else if (session.scenario.lines.length === 0) await restart(this.#app);
     else if (this.#stage.isVisible) await this.#stage.navigation.showScene();
     else await this.#app.seekStep(0);
   }
@@ -465,13 +511,17 @@ export class Views {
   #describe(hasUnreadLink) {
     const view = this.#current;
     const isFrontPage = this.#frontPage?.isOpen ?? false;
-    const name = this.#story?.runId === this.#app.session.runId ? this.#story.name : undefined;
-    const scene = this.#visibleStory && this.#scenes.current?.hasLines ? this.#scenes.id : undefined;
-    const isUnchanged = isFrontPage ? !this.#frontPage?.isChanged : scene !== undefined;
+    const { origin, view: moment } = this.#app.session;
+    const name = origin.story;
+    const scene = this.#storyOnStage && this.#scenes.id;
+    const event = scene && this.#pausedEvent?.toString();
+    // An address tells neither of other branches, nor of scenes that lie ahead, nor where a pause has left each message.
+    const hasMore = moment.timeline.branches > 1 || this.#scenes.upcoming || this.#stage.playState.isPaused;
+    const isUnchanged = isFrontPage ? !this.#frontPage?.isChanged : scene !== undefined && !hasMore;
     // The address of Break it names a story, but not the front page's run.
     const isInAddress = view === 'stage' || (view === 'break' && !isFrontPage);
     const isFresh = hasUnreadLink || (isInAddress && isUnchanged);
-    return { view, isFrontPage, story: name ? { name, scene } : undefined, isFresh };
+    return { view, isFrontPage, story: name ? { name, scene, event } : undefined, isFresh };
   }
 
   /** @param {boolean} isVisible */

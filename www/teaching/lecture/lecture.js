@@ -39,7 +39,7 @@ import { SharedSteps } from './shared-steps.js';
  * `answered` has the texts of the questions of `scene` whose answers the class has seen.
  *
  * @typedef {{ do: 'open', lecture: LoadedLecture, part: number, scene: number, text?: string, start?: number,
- *   answered?: string[] }} OpenStep
+ *   byHand?: import('../../core/session/shared-lists.js').Ranges, answered?: string[] }} OpenStep
  */
 
 /**
@@ -118,9 +118,7 @@ export class Lecture {
     stage.sequence = this;
     stage.commands.undo = () => void this.#travel('undo');
     stage.commands.redo = () => void this.#travel('redo');
-    const { onStep } = app.session;
     app.session.onStep = (step) => {
-      onStep?.(step);
       if (this.#isApplying) return;
       this.#playsConsequences = true;
       this.#lastHash = this.#hash;
@@ -320,7 +318,7 @@ export class Lecture {
   /**
    * Opens the lecture's present place again, or another run that interrupts it there.
    *
-   * @param {Pick<OpenStep, 'text' | 'start'>} [otherRun]
+   * @param {Pick<OpenStep, 'text' | 'byHand' | 'start'>} [otherRun]
    */
   async #openHere(otherRun) {
     if (!this.#place) return;
@@ -417,7 +415,7 @@ export class Lecture {
   /** @param {LectureStep} step */
   async #step(step) {
     // The user has changed the run in the Lab, perhaps by letting time pass.
-    if (this.#hash !== this.#lastHash && this.#place) await this.#openHere({ text: this.#app.session.script() });
+    if (this.#hash !== this.#lastHash && this.#place) await this.#openHere(this.#app.session.saveBranch());
     await this.#steps.perform(step);
   }
 
@@ -524,13 +522,13 @@ export class Lecture {
   async #show(place) {
     this.#place = place;
     this.#answeredInLecture = place.answered ?? [];
-    const { scene, text, start = 1 } = place;
+    const { scene, text, byHand, start = 1 } = place;
     if (this.isPage) {
       // Otherwise Space would pause a motion that nobody sees.
       this.#stage.finishMotion();
       return this.#stage.showAnswer();
     }
-    await this.#app.open('open', text ?? this.#part?.text ?? '', { isPaused: true });
+    await this.#app.open('open', text ?? this.#part?.text ?? '', { isPaused: true, byHand });
     await this.#stage.whenReady();
     const first = text === undefined ? scene : start;
     if (first > 1) await this.#stage.navigation.goTo(first);

@@ -48,9 +48,9 @@ class BreakView {
   /** Whether a rule stays off when the next one is switched off. */
   #allowsSeveral = false;
   /**
-   * The last run with typed logs that the visitor has brought. A search can replace it, so its scenario is kept.
+   * The last run with typed logs that the visitor has brought. A search can replace it, so its branch is kept.
    *
-   * @type {{ runId: number, script: string } | undefined}
+   * @type {{ runId: number, branch: import('../../core/session/saved-session.js').BranchText } | undefined}
    */
   #typedRun;
 
@@ -108,7 +108,7 @@ class BreakView {
     const named = this.#rules.filter(({ name }) => names.includes(name));
     // A cluster runs one protocol, so bugs of other protocols than the first one's are left out.
     const off = named.filter(({ protocol }) => protocol === named[0].protocol);
-    const hasRun = session.scenario.lines.length > 0 || session.view.timeline.undo !== undefined;
+    const hasRun = session.scenario.lines.length > 0 || !session.isUnchanged;
     const isOfAddress = location.hash.startsWith('#v') || off.every(({ name }) => session.activeBugs.includes(name));
     if (off.length > 0 && !(hasRun && isOfAddress)) this.#switchTo(off);
     else this.#adoptRun();
@@ -149,7 +149,7 @@ class BreakView {
 
   #keepTypedRun() {
     const { session } = this.#app;
-    this.#typedRun = { runId: session.runId, script: session.script() };
+    this.#typedRun = { runId: session.runId, branch: session.saveBranch() };
     // Two modes start a new cluster, and exploring from here hardly ever ends with the five servers of an exercise.
     if (!this.#changesRun) this.#choose('hand');
   }
@@ -297,13 +297,13 @@ class BreakView {
   /** Says what a switch does to typed logs, and offers the way back once their run has been replaced. */
   #typedLogsNote() {
     if (!this.#typedRun) return nothing;
-    const { runId, script } = this.#typedRun;
+    const { runId, branch } = this.#typedRun;
     const texts = this.#texts.typedLogs;
     if (runId === this.#app.session.runId) {
       const note = this.#changesRun ? texts.kept : texts.dropped;
       return html`<p role="status">${note}</p>`;
     }
-    const reopen = () => this.#app.open('bugs', script, { isPaused: true });
+    const reopen = () => this.#app.open('bugs', branch.text, { isPaused: true, byHand: branch.byHand });
     return html`<p><button type="button" @click=${reopen}>${texts.back}</button></p>`;
   }
 

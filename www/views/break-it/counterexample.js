@@ -109,9 +109,10 @@ export function verdictFinder(session, tag = 'en') {
   const stuck = stuckAt(last + 1);
   if (story.startsWith(stuck)) {
     const sentence = describeStuck(story.slice(stuck.length), tag);
-    const verdict = { title: brokenTitle('liveness', tag), sentence, note: breakTexts(tag).verdict.liveness };
+    const verdict = { title: brokenTitle('liveness', tag), sentence, note: breakTexts(tag).verdict.liveness, tag };
     const deadline = lines.slice(0, last + 1).reduce((latest, { at = 0 }) => Math.max(latest, at), 0);
-    return () => (session.view.now >= deadline ? verdict : undefined);
+    const isStuck = () => session.view.now >= deadline && session.view.timeline.undo === undefined;
+    return () => (isStuck() ? verdict : undefined);
   }
   const invariant = lines[last].expected_violation;
   return invariant === undefined ? undefined : () => findViolation(session, invariant, tag);
@@ -132,7 +133,7 @@ function findViolation(session, name, tag) {
   });
   const harm = describeHarm(viewAtStep(session, violation.steps), violation, tag);
   const sentence = harm ?? describeViolation(session.view, violation, tag);
-  return { title: brokenTitle(name, tag), sentence, note, violation };
+  return { title: brokenTitle(name, tag), sentence, note, violation, tag };
 }
 
 /**

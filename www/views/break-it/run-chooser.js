@@ -88,8 +88,8 @@ export class RunChooser {
 
   /** A cluster that nobody has touched elects a leader and sends heartbeats, as on the front page. */
   #keepRunning() {
-    const { scenario, view } = this.#app.session;
-    this.#stage.playback.keepsRunning = scenario.lines.length === 0 && view.timeline.undo === undefined;
+    const { scenario, isUnchanged } = this.#app.session;
+    this.#stage.playback.keepsRunning = scenario.lines.length === 0 && isUnchanged;
   }
 
   /** @param {import('./rules.js').Rule} rule */
@@ -146,8 +146,21 @@ export class RunChooser {
     this.#runId = this.#app.session.runId;
     this.#onChange();
     const requestId = this.#requestId;
-    await this.#cutScenes({ isFinished: true });
+    await this.#stage.whenReady();
+    if (!this.#hasSavedScenes) await this.#cutScenes({ isFinished: true });
     if (requestId === this.#requestId) this.#keepRunning();
+  }
+
+  /**
+   * Whether the run was restored with scenes that must stay: they lead to its verdict, in the reader's language, or
+   * they tell what the reader has done to it.
+   */
+  get #hasSavedScenes() {
+    const { session, language } = this.#app;
+    const { scenes } = this.#stage;
+    if (!session.origin.stage?.scenes || !('all' in scenes)) return false;
+    const verdict = scenes.all.find((scene) => scene.verdict)?.verdict;
+    return verdict ? verdict.tag === language.tag : !session.isUnchanged;
   }
 
   /** @param {Counterexample} run */

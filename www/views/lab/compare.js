@@ -1,36 +1,47 @@
-// Compares protocols: the same size, clients, seed and faults side by side. One clock moves all clusters, and each step
-// of the user applies to all, by role. A cluster that refuses a step says so. The State tab shows all clusters,
-// and the other tabs show the first.
+// Draws the clusters of a comparison side by side; see model/comparison.js. The State tab shows all clusters, and the
+// other tabs show the first.
 
 import { html, render } from 'lit-html';
-import { App } from '../../core/session/app.js';
-import { Session } from '../../core/session/session.js';
 import { ClusterView } from './cluster-view.js';
 import { joinItems } from '../../core/model/punctuation.js';
-import { keptSettings } from '../../core/model/selectors.js';
+import { restart } from '../../core/session/restart.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
-import { comparedApps } from './model/compared-apps.js';
-import { sizesBeside, spareLeaders } from './model/compared-sizes.js';
-import { counterpartStep } from './model/counterparts.js';
+import { appsOnScreen } from './model/compared-apps.js';
+import { spareLeaders } from './model/compared-sizes.js';
+import { Comparison } from './model/comparison.js';
 import { vocabularyOf } from './model/local-words.js';
 import { labTexts } from './texts/lab.js';
 
-/** @typedef {{ app: App, session: Session, view: ClusterView, title: HTMLElement, element: HTMLElement }} Column */
+/** @typedef {import('../../core/session/app.js').App} App */
+/** @typedef {{ app: App, view: ClusterView, title: HTMLElement, element: HTMLElement }} Column */
 
-/** More clusters do not fit next to the first one. */
-const MAX_OTHERS = 2;
+/**
+ * Restarts the cluster next to others. An empty list ends the comparison.
+ *
+ * @param {App} app
+ * @param {string[]} protocols
+ */
+export async function compare(app, protocols) {
+  const { session, player } = app;
+  const hasOthers = protocols.some((name) => name !== session.vocabulary.protocol);
+  if (!hasOthers) return Comparison.start(app, []);
+  if (!(await restart(app, spareLeaders(session)))) return;
+  Comparison.start(app, protocols);
+  // New clusters have nothing to compare until time runs, so a pause of the previous run does not carry over.
+  if (prefersStillness()) player.rest();
+  else player.play();
+}
 
-export class Comparison {
+export class ComparedColumns {
   #rings;
+  #menuHost;
   #app;
   /** The title of the first cluster. */
   #title = document.createElement('p');
   /** @type {Column[]} */
   #columns = [];
-  #runId = -1;
-  #menuHost;
-  /** The servers that a step has crashed or paused together, newest last. @type {Map<Session, string>[]} */
-  #stopped = [];
+  /** The one that the columns show. @type {unknown} */
+  #comparison;
 
   /**
    * @param {HTMLElement} rings contains the column of the first cluster
@@ -43,123 +54,40 @@ export class Comparison {
     this.#app = app;
     this.#title.className = 'column-title';
     app.subscribe(() => this.#update());
-    app.signal.addEventListener('abort', () => this.#removeColumns());
-  }
-
-  /**
-   * Restarts the cluster next to others. An empty list ends the comparison.
-   *
-   * @param {string[]} protocols
-   */
-  async show(protocols) {
-    const { session } = this.#app;
-    this.#app.compared = protocols.filter((name) => name !== session.vocabulary.protocol).slice(0, MAX_OTHERS);
-    this.#runId = -1;
-    if (this.#app.compared.length > 0) await this.#restart();
-    this.#app.update();
-  }
-
-  /** New clusters have nothing to compare until time runs, so a pause of the previous run does not carry over. */
-  async #restart() {
-    const { session, player } = this.#app;
-    const settings = { ...session.settings, ...spareLeaders(session), traffic: session.view.traffic };
-    const hasStarted = await this.#app.start(settings);
-    if (!hasStarted) return;
-    if (prefersStillness()) player.rest();
-    else player.play();
+    app.signal.addEventListener('abort', () => {
+      this.#removeColumns();
+      app.player.comparison?.close();
+    });
   }
 
   #update() {
-    const { session } = this.#app;
-    if (this.#runId !== session.runId) {
-      this.#runId = session.runId;
-      this.#rebuild();
+    const { comparison } = this.#app.player;
+    if (comparison !== this.#comparison) {
+      this.#comparison = comparison;
+      this.#removeColumns();
+      const [, ...others] = appsOnScreen(this.#app);
+      this.#columns = others.map((app) => this.#createColumn(app));
+      if (comparison) this.#rings.firstElementChild?.prepend(this.#title);
     }
-    if (this.#app.compared.length === 0) return;
+    if (!comparison) return;
     renderTitle(this.#title, this.#app);
     for (const column of this.#columns) renderTitle(column.title, column.app);
   }
 
   #removeColumns() {
-    const { player } = this.#app;
-    player.removeOtherSessions();
     for (const column of this.#columns) {
       column.view.destroy();
-      column.session.close();
       column.element.remove();
     }
     this.#columns = [];
-    comparedApps.delete(this.#app);
-    this.#stopped = [];
-    player.planStep = undefined;
     this.#title.remove();
   }
 
-  #rebuild() {
-    const { session, player } = this.#app;
-    this.#removeColumns();
-    if (session.scenario.lines.length > 0 && this.#app.compared.length > 0) {
-      this.#app.compared = [];
-      this.#app.setFeedback('caption', labTexts(this.#app.language.tag).comparison.ended);
-    }
-    this.#app.compared = this.#app.compared.filter((name) => name !== session.vocabulary.protocol);
-    if (this.#app.compared.length === 0) return;
-    this.#rings.firstElementChild?.prepend(this.#title);
-    this.#columns = this.#app.compared.map((protocol) => this.#createColumn(protocol));
-    const apps = this.#columns.map(({ app }) => app);
-    comparedApps.set(this.#app, apps);
-    player.planStep = (step, own) => this.#planStep(step, own);
-  }
-
   /**
-   * @param {string} step
-   * @param {Session} own
-   * @returns {(session: Session) => string | undefined}
-   */
-  #planStep(step, own) {
-    const { tag } = this.#app.language;
-    const planFor = (/** @type {Session} */ session) =>
-      session === own ? { step } : counterpartStep(step, own.view, session.view, this.#stoppedWith(own, session), tag);
-    const plans = new Map([this.#app, ...this.#columns].map(({ session }) => [session, planFor(session)]));
-    /** @type {Map<Session, string>} */
-    const stopped = new Map();
-    if (/^(crash|tear|pause) /.test(step)) this.#stopped.push(stopped);
-    return (session) => {
-      const plan = plans.get(session) ?? { step };
-      if ('error' in plan) return plan.error;
-      const error = session.apply(plan.step);
-      if (error === undefined) stopped.set(session, plan.step.split(' ')[1]);
-      return error;
-    };
-  }
-
-  /**
-   * A server that has stopped leads no longer, so only this tells what to restart with it.
-   *
-   * @param {Session} own
-   * @param {Session} other
-   */
-  #stoppedWith(own, other) {
-    const ids = own.view.nodes.filter(({ up, paused }) => !up || paused).map(({ id }) => id);
-    const pairs = this.#stopped.map((group) => /** @type {const} */ ([group.get(own) ?? '', group.get(other) ?? '']));
-    return new Map(pairs.filter(([id]) => ids.includes(id)));
-  }
-
-  /**
-   * @param {string} protocol
+   * @param {App} app
    * @returns {Column}
    */
-  #createColumn(protocol) {
-    const { session, player } = this.#app;
-    const { seed, clients } = session.view;
-    const card = session.protocols.find((each) => each.protocol === protocol);
-    const sizes = { ...(card && sizesBeside(card, session)), num_clients: clients.length };
-    const other = new Session(session.wasm, { protocol, seed, ...keptSettings(session), ...sizes });
-    const app = new App(other, player);
-    app.language = this.#app.language;
-    // The panels render with the first cluster.
-    app.subscribe(() => this.#app.update());
-    player.addSession(other, (error) => app.setFeedback('caption', error));
+  #createColumn(app) {
     const element = document.createElement('div');
     element.className = 'column';
     element.setAttribute('role', 'group');
@@ -167,7 +95,7 @@ export class Comparison {
     const title = Object.assign(document.createElement('p'), { className: 'column-title' });
     element.append(title);
     this.#rings.append(element);
-    return { app, session: other, view: new ClusterView(app, element, this.#menuHost), title, element };
+    return { app, view: new ClusterView(app, element, this.#menuHost), title, element };
   }
 }
 

@@ -6,7 +6,7 @@ import { errorMessage } from '../../core/model/errors.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { withCode } from '../../core/widgets/code.js';
 import { ClusterView } from './cluster-view.js';
-import { Comparison } from './compare.js';
+import { ComparedColumns, compare } from './compare.js';
 import { handOverToClock, handOverToStage } from './model/hand-over.js';
 import { watchSeenEnd } from './model/seen-end.js';
 import { Bar } from './panels/bar.js';
@@ -42,7 +42,6 @@ export class LabView {
   #sections;
   #bar;
   #cluster;
-  #comparison;
   #blockedChange;
   /** @type {Promise<{ render(): void }> | undefined} */
   #diagram;
@@ -80,7 +79,7 @@ export class LabView {
       renderPanels: () => this.#isVisible && this.#renderPanels(),
       renderBar: () => this.#isVisible && this.#bar.render(),
     });
-    this.#comparison = new Comparison(this.#find('rings'), menuHost, app);
+    new ComparedColumns(this.#find('rings'), menuHost, app);
     this.#blockedChange = new BlockedChangeNotice(app);
     app.session.onLongRun = (run) => {
       const show = () =>
@@ -137,14 +136,9 @@ export class LabView {
     return [
       ...this.#sections.map(addSection),
       app.addPanel('picture', ({ name }) => this.choosePicture(name)),
-      app.addPanel('comparison', ({ protocols }) => this.compare(protocols)),
+      app.addPanel('comparison', ({ protocols }) => compare(app, protocols)),
       ...(app.canShow('header') ? [app.addPanel('compare', () => app.show('header', { field: 'beside' }))] : []),
     ];
-  }
-
-  /** @param {string[]} protocols */
-  compare(protocols) {
-    return this.#comparison.show(protocols);
   }
 
   /** @param {Picture} picture */

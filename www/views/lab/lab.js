@@ -5,6 +5,7 @@ import { parseOptions } from '../../core/session/url-options.js';
 import { replaceOptions } from '../../core/widgets/address.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
 import { onSystemThemeChange } from '../../core/widgets/theme.js';
+import { compare } from './compare.js';
 import { LabView } from './lab-view.js';
 import { pictureOf } from './model/picture.js';
 import { DEFAULT_PANELS, PANEL_NAMES } from './panels/index.js';
@@ -31,17 +32,16 @@ export async function openLab(app, page, visit) {
   // Columns show the logs themselves.
   if (lab.picture !== 'columns') lab.unfold('log');
   if (hasScript) lab.unfold('script');
-  else if (compared.length > 0) {
-    // An address that names a comparison asks for the one picture that has room for it.
-    lab.choosePicture('ring');
-    await lab.compare(compared);
-  }
+  // A run that the user has changed must not start again for the comparison that its address names.
+  else if (compared.length > 0 && !app.player.comparison && session.isUnchanged) await compare(app, compared);
+  // Only the ring has room for a comparison.
+  if (app.player.comparison && lab.picture === 'columns') lab.choosePicture('ring');
 
   const setVisible = (/** @type {boolean} */ isVisible) => {
     app.defaultPlace = isVisible ? 'header' : 'caption';
     lab.setVisible(isVisible);
   };
-  const isNew = session.view.steps === 0 && !hasScript && !page.stage.playState.isPaused;
+  const isNew = session.view.timeline.end_steps === 0 && !hasScript && !page.stage.playState.isPaused;
   setVisible(true);
   // A new cluster elects its leader by itself, as in the ring.
   if (isNew && lab.picture === 'columns' && !prefersStillness())

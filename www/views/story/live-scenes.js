@@ -50,6 +50,15 @@ export class LiveScenes extends Scenes {
   }
 
   /**
+   * @override
+   * @param {() => void} show
+   */
+  keepMoment(show) {
+    super.keepMoment(show);
+    this.syncLabClock();
+  }
+
+  /**
    * Replays the earlier scenes in slices, the latest one first, and yields the rules of each scene's steps. It uses a
    * copy of the run, so that it disturbs neither the session nor the frame cache.
    *

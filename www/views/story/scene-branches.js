@@ -17,6 +17,8 @@ import { seekTo } from './seek.js';
  * @property {number} [restoredBranch] the branch on which Undo has last brought it back
  */
 
+/** @typedef {{ branch: number, enteredAt: number, seenUpTo: number, interruptions: Interruption[] }} BranchesState */
+
 export class SceneBranches {
   #session;
   #list;
@@ -36,6 +38,19 @@ export class SceneBranches {
   constructor(session, list) {
     this.#session = session;
     this.#list = list;
+  }
+
+  /** @returns {BranchesState} */
+  get state() {
+    const { seenUpTo } = this;
+    return { branch: this.#branch, enteredAt: this.#branchEnteredAt, seenUpTo, interruptions: this.#interruptions };
+  }
+
+  set state({ branch, enteredAt, seenUpTo, interruptions }) {
+    this.#branch = branch;
+    this.#branchEnteredAt = enteredAt;
+    this.seenUpTo = seenUpTo;
+    this.#interruptions = interruptions;
   }
 
   /** Whether the session is on another branch than the scenes. */

@@ -10,6 +10,8 @@ import { sceneCaption } from './words.js';
 /** @typedef {import('../../core/model/types.js').GradedQuestion} GradedQuestion */
 
 /**
+ * Saved sessions hold these facts, so a change must keep reading the earlier form; see docs/stored-data.md.
+ *
  * @typedef {object} SceneFacts
  * @property {string} sentence
  * @property {import('../../core/texts/by-kind.js').Source} [event] which the caption describes, for translations
@@ -68,7 +70,7 @@ function sceneOfCut({ narration, ...cut }, from, view) {
 /**
  * The steps from `from` up to the moment of the session, as one scene.
  *
- * @param {Session} session
+ * @param {Session | RunCopy} session
  * @param {number} from
  * @param {SceneFacts | undefined} previous the scene that ends there
  * @returns {Cut | undefined}
@@ -93,7 +95,7 @@ export function actionScene(session, previous) {
 /**
  * The scene that the script has just played.
  *
- * @param {Session} session
+ * @param {Session | RunCopy} session
  * @param {SceneFacts | undefined} previous
  * @param {{ from: number, line: number }} start its step and its line
  * @returns {SceneFacts}
@@ -120,7 +122,7 @@ export function scriptedScene(session, previous, { from, line }) {
 /**
  * A caption for the steps from `from` up to the moment of the session.
  *
- * @param {Session} session
+ * @param {Session | RunCopy} session
  * @param {number} from
  * @param {SceneFacts | undefined} previous
  */
@@ -211,7 +213,7 @@ function linesPlayedSince({ outline, scriptPosition }, line, wanted) {
 /**
  * What the script has pointed at from a line on, and the error for its author if a target is missing.
  *
- * @param {Session} session
+ * @param {Session | RunCopy} session
  * @param {number} line
  * @returns {Pick<SceneFacts, 'pointers' | 'failure'> | undefined}
  */

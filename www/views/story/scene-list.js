@@ -11,6 +11,16 @@ import { seekTo } from './seek.js';
 /** @typedef {import('./frame-cache.js').StoryScene} StoryScene */
 /** @typedef {import('./scene-facts.js').SceneFacts} SceneFacts */
 
+/**
+ * All that a list knows.
+ *
+ * @typedef {object} ListState
+ * @property {readonly StoryScene[]} scenes
+ * @property {number} number of the current one
+ * @property {number} [innerStep]
+ * @property {{ hash: string, nextLine: number }} stateAtEnd
+ */
+
 export class SceneList {
   #session;
   #runId;
@@ -84,6 +94,22 @@ export class SceneList {
     this.replaceAll([]);
     this.innerStep = undefined;
     return true;
+  }
+
+  /** @returns {ListState} */
+  get state() {
+    return { scenes: this.#scenes, number: this.number, innerStep: this.innerStep, stateAtEnd: this.#stateAtEnd };
+  }
+
+  set state({ scenes, number, innerStep, stateAtEnd }) {
+    this.replaceAll(scenes, number);
+    this.innerStep = innerStep;
+    this.#stateAtEnd = stateAtEnd;
+  }
+
+  /** @param {SceneFacts} facts of a scene of the session's run */
+  sceneOf(facts) {
+    return this.#frameCache.sceneOf(facts);
   }
 
   /** Whether the current scene has changed since `prepareFrames`. */

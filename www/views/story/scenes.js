@@ -6,20 +6,24 @@
 // - scene-facts.js reads one scene from the run, and frame-cache.js builds its frames when it is shown.
 // - scene-list.js has the known scenes, and moves the session among them.
 // - scene-branches.js keeps them in step with actions, Undo and Redo.
+// - saved-scenes.js saves and restores them, and story-scenes.js finds those that a link has skipped.
 
 import { startSlicing } from '../../core/session/long-run.js';
 import { Session } from '../../core/session/session.js';
 import { stageTexts } from '../../core/texts/stage.js';
 import { hasMoreConsequences } from './consequences.js';
+import { readScenes, saveScenes } from './saved-scenes.js';
 import { SceneBranches } from './scene-branches.js';
 import { actionScene, endOf, futureScene, pastScene, scriptedScene } from './scene-facts.js';
 import { SceneList } from './scene-list.js';
 import { seekTo } from './seek.js';
+import { replayStory } from './story-scenes.js';
 import { showsInjectedBug, withVerdict } from './verdict.js';
 import { stepCaptions } from './words.js';
 
 /** @typedef {import('../../core/session/result.js').ErrorText} ErrorText */
 /** @typedef {import('./scene-facts.js').SceneFacts} SceneFacts */
+/** @typedef {import('./saved-scenes.js').SavedStage} SavedStage */
 /** @typedef {import('./verdict.js').Verdict} Verdict */
 
 /** Of the steps that were taken outside the stage, as in the Lab, only this many of the last get scenes. */
@@ -45,10 +49,54 @@ export class Scenes extends SceneList {
     this.#branches = new SceneBranches(session, this);
   }
 
-  /** @override */
+  /**
+   * Takes the scenes that were saved with another run, if it has any.
+   *
+   * @override
+   */
   resetIfOutdated() {
-    if (this.isOutdated) this.#branches = new SceneBranches(this.#session, this);
-    return super.resetIfOutdated();
+    if (!super.resetIfOutdated()) return false;
+    this.#branches = new SceneBranches(this.#session, this);
+    const saved = this.#session.origin.stage?.scenes;
+    if (saved) {
+      const { list, branches } = readScenes(saved, (facts) => this.sceneOf(facts));
+      this.state = list;
+      this.#branches.state = branches;
+    }
+    return true;
+  }
+
+  /**
+   * @param {SavedStage['picture']} picture
+   * @returns {SavedStage | undefined}
+   */
+  save(picture) {
+    // A hidden stage has not looked at this run yet.
+    if (this.isOutdated) return this.#session.origin.stage;
+    return this.current && { scenes: saveScenes(this.state, this.#branches.state), picture };
+  }
+
+  /** The picture that was saved with the scenes, unless the run has moved on. */
+  get savedPicture() {
+    const hasMoved = this.isBehind || this.#branches.hasSwitched;
+    if (hasMoved) return undefined;
+    // A stage that was hidden has saved no picture, but may have left the session inside its scene.
+    const { innerStep: step } = this;
+    return this.#session.origin.stage?.picture ?? (step === undefined ? undefined : { step });
+  }
+
+  /**
+   * Lets the stage pass through other steps on its way to the one at which the session is. They don't count as seen.
+   *
+   * @param {() => void} show
+   */
+  keepMoment(show) {
+    const moment = endOf(this.#session.view);
+    const { seenUpTo } = this.#branches;
+    show();
+    this.#branches.seenUpTo = Math.max(seenUpTo, moment.to);
+    const { steps, now } = this.#session.view;
+    if (steps === moment.to && now !== moment.now) seekTo(this.#session, moment, Infinity);
   }
 
   get names() {
@@ -137,6 +185,16 @@ export class Scenes extends SceneList {
   }
 
   // ----------------------------------------------------------------------------------------------- from scene to scene
+
+  /**
+   * Plays the first scene. A link may name a later one, if no step comes before that.
+   *
+   * @returns {Promise<ErrorText>}
+   */
+  async begin() {
+    const { number = 1 } = this.#session.origin.stage ?? {};
+    return (await this.next()) ?? (number > 1 ? this.goTo(number) : undefined);
+  }
 
   /**
    * Goes to the next scene.
@@ -287,7 +345,7 @@ export class Scenes extends SceneList {
    * @returns {Promise<ErrorText>}
    */
   async catchUp() {
-    const { view, scriptPosition } = this.#session;
+    const { view } = this.#session;
     const { steps, now, timeline } = view;
     const hadScene = this.current !== undefined;
     const hasSwitchedBranch = this.#branches.hasSwitched;
@@ -298,7 +356,9 @@ export class Scenes extends SceneList {
     this.innerStep = undefined;
     if (hasSwitchedBranch) this.#branches.followSwitch();
     this.#branches.adoptSessionBranch();
-    const isInKnownScene = hasMoved && this.enterSceneAtSession();
+    const needsStoryScenes = (hasMoved || !hadScene) && this.#lacksStoryScenes;
+    if (needsStoryScenes && !(await this.#addStoryScenes())) return undefined;
+    const isInKnownScene = (hasMoved || needsStoryScenes) && this.enterSceneAtSession();
     if (isInKnownScene) {
       // Steps beyond the last scene were taken elsewhere, where the user may have seen them.
       const hasStepsBeyondScenes = this.all.every(({ to }) => to < timeline.end_steps);
@@ -317,37 +377,49 @@ export class Scenes extends SceneList {
     if (steps === 0 && !hadScene) return undefined;
 
     this.#branches.seenUpTo = timeline.end_steps;
-    return this.#addScenesForNewSteps({ view, nextLine: scriptPosition.next, hasSwitchedBranch });
+    const hasUserActed = timeline.undo !== undefined;
+    // An action takes no time. Any other new steps have passed elsewhere, such as in the Lab.
+    const isAction = hasUserActed && timeline.live && current?.now === now;
+    if (isAction) return this.#addActionScene(current);
+    return this.#addScenesUpToSession({ isScripted: !current && !hasUserActed });
+  }
+
+  /** Whether the branch has lines of a story, from before the user's first step, that no scene of that story shows. */
+  get #lacksStoryScenes() {
+    const session = this.#session;
+    const ofStory = this.all.filter(({ isScripted, hasLines }) => isScripted && hasLines);
+    if (ofStory.length >= this.names.length) return false;
+    /** @type {number | undefined} */
+    const change = session.query((core) => core.steps_before_change());
+    // What leads to the user's first step has scenes of its own then.
+    if (change !== undefined && ofStory.length < this.all.length) return false;
+    return (ofStory.at(-1)?.to ?? 0) < (change ?? session.view.timeline.end_steps);
   }
 
   /**
-   * The steps since the current scene are an action of the user, the part of a story that a link has skipped, or
-   * anything else, such as time that has passed in the Lab.
+   * Replaces all scenes with those of the story.
    *
-   * @param {object} state of the session before `catchUp`
-   * @param {Session['view']} state.view
-   * @param {number} state.nextLine of the script
-   * @param {boolean} state.hasSwitchedBranch
-   * @returns {ErrorText | Promise<ErrorText>}
+   * @returns {Promise<boolean>} false if the session has changed meanwhile, which the next `catchUp` handles
    */
-  #addScenesForNewSteps({ view, nextLine, hasSwitchedBranch }) {
+  async #addStoryScenes() {
     const session = this.#session;
-    const { current } = this;
-    const hasUserActed = view.timeline.undo !== undefined;
-    // Redo can also bring back an action from before the run was saved.
-    const hasAction = hasUserActed || (hasSwitchedBranch && session.query((core) => core.can_undo_action()));
-    const isAtEndOfRun = view.timeline.live;
-    // An action takes no time.
-    if (hasAction && isAtEndOfRun && current?.now === view.now) return this.#addActionScene(current);
+    const { view } = session;
+    const { scenes, nextLine } = await replayStory(session);
+    if (session.view !== view) return false;
 
-    const { lines, scenes } = session.outline;
-    const lastLine = lines[nextLine - 1];
-    // A saved run has the steps of the user in this form.
-    const endsWithSavedStep = lastLine?.wait === 'at' && lastLine.kind === 'step';
-    const hasStoryBegun = scenes[0]?.line < nextLine && !endsWithSavedStep;
-    const isScripted = !current && !hasUserActed;
-    if (isScripted && hasStoryBegun) return this.#add(scriptedScene(session, undefined, { from: 0, line: 0 }));
-    return this.#addScenesUpToSession({ isScripted });
+    // The last scene may lead beyond the end of the branch.
+    const { end_steps: to, end: now } = view.timeline;
+    seekTo(session, { to, now }, Infinity);
+    if (session.scriptPosition.next < nextLine) session.travel('past_line', nextLine - 1, '', Infinity);
+    seekTo(session, endOf(view), Infinity);
+    const number = Math.min(this.number || (session.origin.stage?.number ?? 0), scenes.length);
+    const passed = scenes.filter((scene) => scene.to < view.steps).length;
+    this.replaceAll(
+      scenes.map((facts) => this.sceneOf(facts)),
+      Math.max(number, passed),
+    );
+    this.#branches.seenUpTo = to;
+    return true;
   }
 
   /**

@@ -15,6 +15,7 @@ import { errorMessage } from '../../core/model/errors.js';
  * @property {boolean} isFinished whether to show the end of the scene, without a motion
  * @property {boolean} [isAhead] whether the session has taken steps that the user has not seen
  * @property {boolean} [hasUserActed] while the scene was being prepared
+ * @property {import('../stage/position.js').Position} [picture] at which a restored run was paused
  */
 
 /**
@@ -197,10 +198,11 @@ export class SceneSource {
     if (!isAnotherRun && live.current) return live.catchUp();
 
     await this.#listener.onRun(live);
-    if (live.app.session.view.steps === 0) return live.next();
-    // A run that is shared or restored opens at its last step, without an animation.
+    if (!live.current && live.app.session.view.steps === 0) return live.begin();
+    // A run that is shared or restored opens at its moment, without an animation.
+    const picture = live.savedPicture;
     const error = await live.catchUp();
-    await this.#prepareAndShow({ isFinished: true });
+    await this.#prepareAndShow({ isFinished: true, picture });
     return error;
   }
 

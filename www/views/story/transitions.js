@@ -36,7 +36,8 @@ export class Transitions {
    *
    * @param {import('./source.js').Move} move
    */
-  follow({ isFinished, hasUserActed }) {
+  follow({ isFinished, hasUserActed, picture }) {
+    if (picture) return this.#showSavedPicture(picture);
     const { scenes, live } = this.#source;
     const { current, actionCount } = scenes;
     const seekCount = live?.seekCount ?? 0;
@@ -46,17 +47,34 @@ export class Transitions {
 
     // Read this first, because showing a scene can make the session follow the picture, away from this step.
     const seekTarget = live?.step ?? 0;
-    if (current && current !== this.#display.scene) {
+    const showScene = () => {
+      if (!current || current === this.#display.scene) return;
       this.#showScene(current, { isFinished: isFinished || isSeek, isAction });
-    }
-    if (live && isSeek) {
-      this.#showSoughtStep(seekTarget);
+    };
+    if (!live || !isSeek) showScene();
+    else {
+      live.keepMoment(() => {
+        showScene();
+        this.#showSoughtStep(seekTarget);
+      });
       live.isAtSoughtStep = true;
       // That action came before the seek had paused the stage, so it has to be reported again.
       if (hasUserActed) this.#playback.noteUserAction();
     }
     if (!live?.isBehind) this.#playback.noteCaughtUp();
     this.#playhead.followPicture();
+  }
+
+  /** @param {import('../stage/position.js').Position} picture */
+  #showSavedPicture(picture) {
+    const { live } = this.#source;
+    live?.keepMoment(() => {
+      this.follow({ isFinished: true });
+      this.#playback.pauseNow();
+      this.#playhead.showPosition(picture);
+    });
+    // As before, Play shows the rest of an action's consequences, and then stops.
+    if (!this.#player.isSettled) this.#playback.followAction();
   }
 
   /**

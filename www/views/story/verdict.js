@@ -9,6 +9,7 @@ import { isOffender } from '../stage/frame.js';
  * @property {string} title names the broken guarantee
  * @property {string} sentence what is wrong
  * @property {string} note what the guarantee says
+ * @property {string} tag of the language of these words
  * @property {import('../../core/model/types.js').View['violation']} [violation] none if the cluster only makes no
  *   progress
  */

@@ -30,11 +30,26 @@ export const fileTexts = defineMessages('files', {
     differs:
       'This run differs from the saved one. Either a bug was corrected after it was saved, or its text was edited.',
     older: 'This run was saved by an older version, so it may replay differently.',
+    /** `error` is a sentence, or comes from the parser, in English: "story:3:1: …". */
+    errorInFile: '“{file}”: {error}',
+    nothingToRun:
+      'There is nothing to run: the story has no script, and may be empty or cut off. Copy or download it again.',
+    /** A file or a link has a story, and after it the rest of a session. */
+    onlyStory: {
+      damaged: 'Only the branch that was on screen has opened, because the rest of the session is damaged or cut off.',
+      newer: 'Only the branch that was on screen has opened, because a newer version of this app saved the rest.',
+      edited: 'This story was edited after it was saved, so it has opened without its other branches.',
+    },
   },
   /** These follow "Loading failed:". */
   fetch: {
     failed: 'the request for {name} failed (HTTP {status})',
     unknown: 'there is no story named “{name}”',
+  },
+  notice: {
+    replaced: 'This run has replaced your previous one.',
+    undo: 'Undo',
+    close: 'Close this message',
   },
   storage: {
     full: 'Browser storage is full, so your changes will be lost when you close this page. Save the run as a file.',
@@ -42,6 +57,6 @@ export const fileTexts = defineMessages('files', {
       'Browser storage is blocked, so your changes will be lost when you close this page. Save the run as a file.',
     damaged: 'Your last session is damaged and was not opened. It is still in this browser’s storage, under “{key}”.',
     sessionRefused: 'Your last session could not be opened: {reason}',
-    branchRefused: 'A version of your last run could not be opened: {reason}',
+    branchRefused: 'A branch of your last run could not be opened: {reason}',
   },
 });

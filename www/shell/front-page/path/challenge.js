@@ -6,14 +6,12 @@ import { loadCatalog, offerLink } from '../../../core/widgets/offer-links.js';
 import { loadBreakStyles } from '../../../core/widgets/styles.js';
 import { fitSentence } from '../../../views/story/controls.js';
 import { hasStoryEnded, isAtRest } from '../../../views/story/story-end.js';
+import { LOST_WRITE_STORY } from '../lost-write-story.js';
 import { pathTexts } from './texts.js';
 
 /** @import { App } from '../../../core/session/app.js' */
 /** @import { WriteCount } from '../../../core/model/types.js' */
 /** @import { StoryPlayer } from '../../../views/story/player.js' */
-
-/** A narrated run without the rule "Vote only for an up-to-date log". */
-const LOST_WRITE_STORY = 'any_log_wins';
 
 const root = document.documentElement;
 
@@ -96,24 +94,31 @@ export class Challenge {
     this.#hideOffers();
   }
 
-  /** Plays the story in Break it, where its rule shows as switched off. The count goes on there. */
+  /** Plays the story in Break it, where its rule shows as switched off. */
   async #showLostWrite() {
-    const stage = this.#stage;
     const app = this.#app;
     const text = (await this.#story) ?? (await fetchScenario(LOST_WRITE_STORY, app.language.tag));
-    await new Promise((done) => app.show('break', { name: LOST_WRITE_STORY, text, onOpen: done }));
+    app.show('break', { name: LOST_WRITE_STORY, text });
+  }
 
+  /** Goes on with the count for as long as Break it shows that story. */
+  countLostWrites() {
+    const stage = this.#stage;
+    const app = this.#app;
     const { runId } = app.session;
+    this.preload();
     const share = offerButton(this.#words.share, (button) => app.show('share-menu', { button }));
     const unsubscribe = stage.subscribe(() => {
       if (app.session.runId !== runId || root.dataset.view !== 'break') {
         unsubscribe();
-        return this.hide();
+        this.hide();
+        return this.#region.remove();
       }
       const hasEnded = hasStoryEnded(stage) && !stage.showsEventCaption && !stage.answer;
       this.#showCount(hasEnded ? this.#words.answer : undefined);
       return hasEnded ? this.#showOffers(find('stage-page'), share) : this.#hideOffers();
     });
+    app.update();
   }
 
   /** @param {string} [headline] takes the place of the caption, above the count */

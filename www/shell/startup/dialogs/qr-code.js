@@ -2,10 +2,10 @@
 
 import { html, render } from 'lit-html';
 import { editScenario } from '../../../core/session/edit-scenario.js';
-import { encodeLink } from '../../../core/session/share-link.js';
+import { itemsIn, toRanges } from '../../../core/session/shared-lists.js';
 import { pageTexts } from '../../../core/texts/page.js';
 import { openDialog } from '../../../core/widgets/dialog.js';
-import { runPage, sceneLink } from './links.js';
+import { linkTo } from './links.js';
 import { isLocal, qrImage } from '../../../core/widgets/qr-image.js';
 import { shareTexts } from './texts/share.js';
 
@@ -18,22 +18,32 @@ const SPARE_LINES = [
 ];
 
 /**
- * A link to the same moment of a run, without the lines that would make it too long.
+ * The same run without its description and some kinds of lines.
  *
- * @param {string} page its address
- * @param {import('../../../core/session/session.js').Session} session
- * @param {string} [tag] of the language for an error
+ * @param {import('../../../core/session/wasm.js').Wasm} wasm
+ * @param {import('../../../core/session/saved-session.js').BranchText} branch
+ * @param {string[]} spare
  */
-export async function shortLink(page, session, tag = 'en') {
-  const saved = session.script();
-  const { lines } = session.wasm.read_outline(saved);
+function withoutLines(wasm, { text, byHand }, spare) {
+  const { lines } = wasm.read_outline(text);
+  const own = new Set(itemsIn(lines, byHand));
+  // A line that waits lets time pass, whatever it does then.
+  const kept = lines.filter(({ kind, wait }) => wait !== undefined || !spare.includes(kind));
+  const script = kept.map((line) => line.text).join('\n');
+  const ownIndexes = [...kept.keys()].filter((index) => own.has(kept[index]));
+  return { text: editScenario(wasm, text, { story: undefined, script }), byHand: toRanges(ownIndexes) };
+}
+
+/**
+ * A link to the moment on screen, without the lines that would make it too long.
+ *
+ * @param {import('../../../core/session/wasm.js').Wasm} wasm
+ * @param {(shorten: NonNullable<Parameters<typeof linkTo>[1]>) => Promise<string>} makeLink
+ */
+export async function shortLink(wasm, makeLink) {
   let link = '';
   for (const spare of SPARE_LINES) {
-    // A line that waits lets time pass, whatever it does then.
-    const kept = lines.filter(({ kind, wait }) => wait !== undefined || !spare.includes(kind));
-    const script = kept.map(({ text }) => text).join('\n');
-    const scenario = editScenario(session.wasm, saved, { story: undefined, script });
-    link = page + (await encodeLink(scenario, tag));
+    link = await makeLink((branch) => withoutLines(wasm, branch, spare));
     if (link.length <= MAX_LENGTH) break;
   }
   return link;
@@ -41,11 +51,10 @@ export async function shortLink(page, session, tag = 'en') {
 
 /**
  * @param {HTMLElement} host
- * @param {import('../../../core/session/session.js').Session} session
- * @param {import('./links.js').ShippedScene} [shipped] the scene on screen, if a link can name it
+ * @param {import('./links.js').Shared} shared
  */
-export async function showQrCode(host, session, shipped) {
-  openQrCode(host, shipped ? sceneLink(shipped) : await shortLink(runPage(), session, document.documentElement.lang));
+export async function showQrCode(host, shared) {
+  openQrCode(host, await shortLink(shared.scenes.app.session.wasm, (shorten) => linkTo(shared, shorten)));
 }
 
 /**

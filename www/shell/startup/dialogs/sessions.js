@@ -6,20 +6,24 @@ import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 import { shareTexts } from './texts/share.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
-/** @typedef {import('../../../core/session/autosave-store.js').SavedSession} SavedSession */
+/** @typedef {import('../../../core/session/saved-session.js').SavedSession} SavedSession */
 
 /**
- * The title and the last timed line; none if this version cannot read the run.
+ * Format 1 has no summary.
  *
- * @param {string} text
+ * @param {SavedSession['run']} run
  * @param {App} app
+ * @returns {import('../../../core/session/saved-session.js').Summary}
  */
-function describeRun(text, app) {
+function summarize(run, app) {
+  const { text = '', name = '', others = [] } = run.tree ? {} : run;
+  const branches = [name, ...others.map((other) => other.name)];
   try {
     const { title, lines } = app.session.wasm.read_outline(text);
-    return { title, lastStep: lines.filter(({ wait, action }) => wait === 'at' && action).at(-1)?.action };
+    return { title, branches, lastStep: lines.filter(({ wait, action }) => wait === 'at' && action).at(-1)?.action };
   } catch {
-    return {};
+    // This version cannot read the run, and says why when the user chooses it.
+    return { title: '', branches };
   }
 }
 
@@ -29,11 +33,11 @@ function describeRun(text, app) {
  * @param {SavedSession} session
  * @param {App} app
  */
-function describeSession({ branches, current }, app) {
-  const { title, lastStep } = describeRun(branches[current].text, app);
+function describeSession({ run, summary }, app) {
+  const { title, branches, lastStep } = summary ?? summarize(run, app);
   const { tag, translate } = app.language;
   const names = joinItems(
-    branches.map(({ name }) => translate(name, 'branch')),
+    branches.map((name) => translate(name, 'branch')),
     tag,
   );
   const versions = shareTexts(tag).sessions.branches({ count: branches.length, names });
@@ -44,16 +48,16 @@ function describeSession({ branches, current }, app) {
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @param {import('../../../core/session/autosave.js').Autosave} autosave
+ * @param {import('../saved-work.js').SavedWork} work
  */
-export function openSessions(host, app, autosave) {
+export function openSessions(host, app, work) {
   const texts = shareTexts(app.language.tag).sessions;
   const body = openDialog(host, texts.title, 'sessions');
-  const buttons = autosave.sessions.map(
-    (session, at) =>
-      html`<button type="button" @click=${() => resume(session)}>
+  const buttons = work.autosave.sessions.map(
+    (stored, at) =>
+      html`<button type="button" @click=${() => resume(stored)}>
         <strong>${at === 0 ? texts.last : texts.earlier}</strong>
-        <span class="muted">${describeSession(session, app)}</span>
+        <span class="muted">${describeSession(stored.session, app)}</span>
       </button>`,
   );
   const draw = (error = '') =>
@@ -62,8 +66,8 @@ export function openSessions(host, app, autosave) {
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}`,
       body,
     );
-  const resume = async (/** @type {SavedSession} */ session) => {
-    const result = await autosave.open(session);
+  const resume = async (/** @type {import('../../../core/session/autosave-store.js').StoredSession} */ stored) => {
+    const result = await work.resume(stored);
     if (result.status === 'refused') draw(result.message);
     else closeDialog(body);
   };

@@ -1,7 +1,7 @@
 // The dialog "Share and open": the current moment as a link and a file, and a field to open one.
 
 import { html, nothing, render } from 'lit-html';
-import { encodeLink, readPastedText } from '../../../core/session/share-link.js';
+import { readPastedText } from '../../../core/session/share-link.js';
 import { errorMessage } from '../../../core/model/errors.js';
 import { formatMoment } from '../../../core/model/format.js';
 import { joinSentences } from '../../../core/model/punctuation.js';
@@ -10,11 +10,12 @@ import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
 import { saveFile } from '../../../core/widgets/save-file.js';
 import { fileName, findHistory, readScenarioFile } from '../../../core/dialogs/files.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { runPage } from './links.js';
+import { linkTo } from './links.js';
 import { shareTexts } from './texts/share.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/session/share-link.js').TextOrError} TextOrError */
+/** @typedef {import('../saved-work.js').SavedWork} SavedWork */
 
 /** Some programs cut longer links. */
 const MAX_SAFE_LENGTH = 2000;
@@ -26,22 +27,25 @@ let draft = '';
 
 /**
  * @param {HTMLElement} host
- * @param {App} app
- * @param {string} [refusedText] a scenario that could not be opened; the error is at the place `open`
- * @param {boolean} [wantsToOpen] whether the user has come for that, and not to share
+ * @param {object} request
+ * @param {SavedWork} request.work
+ * @param {import('./links.js').Shared} request.shared
+ * @param {string} [request.refusedText] a scenario that could not be opened; the error is at the place `open`
+ * @param {boolean} [request.wantsToOpen] whether the user has come for that, and not to share
  */
-export function openShare(host, app, refusedText = '', wantsToOpen = false) {
+export function openShare(host, { work, shared: onScreen, refusedText = '', wantsToOpen = false }) {
+  const { app } = onScreen.scenes;
   // What the user has typed is more important: they still have the file or the link.
   if (draft.trim() === '') draft = refusedText;
   const texts = shareTexts(app.language.tag);
   const body = openDialog(host, texts.title, 'share', () => app.feedback('open') && app.setFeedback('open'));
-  const shared = app.session.failure ? undefined : new SharedMoment(app);
+  const shared = app.session.failure ? undefined : new SharedMoment(app, work);
   // A long text takes a browser as long as the whole dialog. So it comes a little later.
   let showsDraft = draft.length < LONG_DRAFT;
   const draw = () =>
     render(
       html`${shared ? shared.template(body, draw) : html`<p>${texts.stopped}</p>`}
-      ${openForm(app, body, draw, showsDraft)}`,
+      ${openForm({ app, work }, body, draw, showsDraft)}`,
       body,
     );
   draw();
@@ -53,13 +57,14 @@ export function openShare(host, app, refusedText = '', wantsToOpen = false) {
       draw();
     }, 50);
   }
-  shared?.makeLink().then(draw);
+  shared?.makeLink(onScreen).then(draw);
 }
 
 /** The moment at which the dialog was opened. The cluster may continue meanwhile. */
 class SharedMoment {
   #app;
   #script;
+  #file;
   #fileName;
   #time;
   #link = '';
@@ -67,19 +72,24 @@ class SharedMoment {
   /** What the last button has done. @type {{ part?: 'link' | 'text', result?: string }} */
   #done = {};
 
-  /** @param {App} app */
-  constructor(app) {
+  /**
+   * @param {App} app
+   * @param {SavedWork} work
+   */
+  constructor(app, work) {
     const { session, player } = app;
     this.#app = app;
     this.#script = player.readNow((current) => current.script());
+    this.#file = work.whole.writeFile();
     const { now } = session.view;
     this.#fileName = fileName(session.scenario.title || session.vocabulary.protocol, now);
     this.#time = formatMoment(now);
   }
 
-  async makeLink() {
+  /** @param {import('./links.js').Shared} shared */
+  async makeLink(shared) {
     try {
-      this.#link = runPage() + (await encodeLink(this.#script, this.#app.language.tag));
+      this.#link = await linkTo(shared);
     } catch (error) {
       this.#linkError = errorMessage(error);
     }
@@ -103,8 +113,8 @@ class SharedMoment {
     const copyScript = async () =>
       finish('text', await copyText(this.#script, body.querySelector('[name="script"]'), clipboard));
     const save = () => {
-      saveFile(this.#fileName, this.#script);
-      finish('text', texts.file.saved({ file: this.#fileName }));
+      saveFile(this.#fileName, this.#file.text);
+      finish('text', texts.file[this.#file.isWhole ? 'saved' : 'savedInPart']({ file: this.#fileName }));
     };
     const selectAll = (/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select();
     return html`<section aria-labelledby="share-link-title">
@@ -172,12 +182,12 @@ class SharedMoment {
 }
 
 /**
- * @param {App} app
+ * @param {{ app: App, work: SavedWork }} page
  * @param {HTMLElement} body
  * @param {() => void} draw
  * @param {boolean} showsDraft
  */
-function openForm(app, body, draw, showsDraft) {
+function openForm({ app, work }, body, draw, showsDraft) {
   const { tag } = app.language;
   const texts = shareTexts(tag).open;
   const fail = (/** @type {string} */ error) => {
@@ -188,10 +198,7 @@ function openForm(app, body, draw, showsDraft) {
   };
   const open = async (/** @type {TextOrError} */ { text, error, warning }, /** @type {string} */ file = '') => {
     if (text === undefined) return fail(error);
-    if (!(await app.open('open', text, { isPaused: true, warning }))) {
-      const reason = app.feedback('open');
-      return fail(reason && file ? texts.errorInFile({ file, error: reason }) : reason);
-    }
+    if (!(await work.openText(text, { warning, file }))) return fail(app.feedback('open'));
     draft = '';
     closeDialog(body);
   };
@@ -212,10 +219,9 @@ function openForm(app, body, draw, showsDraft) {
     const result = await readScenarioFile(app.session.wasm, file, tag);
     // Otherwise the browser ignores the same file after a correction.
     input.value = '';
-    // The text appears above the error, unless the user has typed something else. Then the error names the file.
-    const isEmpty = draft.trim() === '';
-    if (isEmpty && result.text !== undefined) draft = result.text;
-    open(result, isEmpty ? '' : file.name);
+    // The text appears above the error, unless the user has typed something else.
+    if (draft.trim() === '' && result.text !== undefined) draft = result.text;
+    open(result, file.name);
   };
   const browse = () => /** @type {HTMLElement | null} */ (body.querySelector('input[type="file"]'))?.click();
   const [error, ...errorLines] = app.feedback('open').split('\n');

@@ -2,8 +2,8 @@
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
-/** The apps that run beside the first one. @type {WeakMap<App, App[]>} */
-export const comparedApps = new WeakMap();
-
 /** @param {App} first */
-export const appsOnScreen = (first) => [first, ...(comparedApps.get(first) ?? [])];
+export function appsOnScreen(first) {
+  const comparison = /** @type {import('./comparison.js').Comparison | undefined} */ (first.player.comparison);
+  return [first, ...(comparison?.apps ?? [])];
+}

@@ -8,6 +8,7 @@ import { choiceName, localOption } from '../../../core/model/vocabulary.js';
 import { readReport } from '../../why/report.js';
 import { labTexts } from '../texts/lab.js';
 import { guaranteeRows } from './guarantees.js';
+import { PRESETS } from '../../../core/session/restart.js';
 import { vocabularyOf } from './local-words.js';
 
 /** @import { App } from '../../../core/session/app.js' */
@@ -94,9 +95,6 @@ export function readableValue(value, tag) {
  * @param {import('../../../core/model/types.js').OptionCard} option
  */
 export const isDefault = ({ value, default: defaultValue, node_values: own }) => value === defaultValue && !own;
-
-/** The group of options that change many others at once. */
-export const PRESETS = 'all';
 
 /** @param {App} app */
 export function options(app) {

@@ -7,8 +7,8 @@ import { html, nothing, render } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { capitalize } from '../../../core/model/format.js';
 import { joinSentences } from '../../../core/model/punctuation.js';
-import { keptSettings } from '../../../core/model/selectors.js';
 import { localVocabulary } from '../../../core/model/vocabulary.js';
+import { restart, settingsBeside } from '../../../core/session/restart.js';
 import { withCode } from '../../../core/widgets/code.js';
 import { focusedElement } from '../../../core/widgets/focus.js';
 import { sizesBeside } from '../model/compared-sizes.js';
@@ -179,17 +179,16 @@ export class ClusterPanel {
     } else if (select.value !== session.vocabulary.protocol) {
       const card = session.protocols.find(({ protocol }) => protocol === select.value);
       const sizes = card && compared.length > 0 ? sizesBeside(card, session) : {};
-      await this.#app.start({ protocol: select.value, seed: session.view.seed, ...keptSettings(session), ...sizes });
+      if (card) await this.#app.start({ ...settingsBeside(session, card), ...sizes });
       select.value = session.vocabulary.protocol;
     }
   };
 
   /** @param {HTMLFormElement} form */
   async #start(form) {
-    const { session } = this.#app;
     const data = new FormData(form);
     /** @type {Settings} */
-    const settings = { protocol: session.vocabulary.protocol, ...keptSettings(session) };
+    const settings = {};
     for (const { name, label, min, max } of vocabularyOf(this.#app).counts) {
       const text = String(data.get(name) ?? '').trim();
       const number = text === '' ? NaN : Number(text);
@@ -202,7 +201,10 @@ export class ClusterPanel {
     if (!/^\d+$/.test(seed)) return this.#fail('seed', this.#texts.badSeed);
     const active = focusedElement();
     const focused = active?.localName === 'input' && active.getAttribute('name');
-    if (!(await this.#app.start({ ...settings, seed }))) return this.#fail('seed', this.#app.feedback('header'));
+    // Without a change, the button does what the menu's entry with the same label does.
+    const hasChange = [...form.querySelectorAll('input')].some(({ value, defaultValue }) => value !== defaultValue);
+    if (!hasChange && this.#app.show('start-over')) return this.#fail('', '');
+    if (!(await restart(this.#app, { ...settings, seed }))) return this.#fail('seed', this.#app.feedback('header'));
     // The new run has new fields. The focus moves to the same one.
     this.render();
     if (focused) this.focus({ field: focused });

@@ -9,7 +9,8 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { overwrites } from '../../../core/model/selectors.js';
 import { choiceName, localOption, optionGroupName } from '../../../core/model/vocabulary.js';
 import { withCode } from '../../../core/widgets/code.js';
-import { PRESETS, isDefault, readableValue } from '../model/summaries.js';
+import { PRESETS, restart } from '../../../core/session/restart.js';
+import { isDefault, readableValue } from '../model/summaries.js';
 import { panelTexts } from '../texts/panels.js';
 import { switchStore } from './store.js';
 import { applyTyped } from './typed-step.js';
@@ -260,7 +261,7 @@ export class OptionsPanel {
    */
   #set({ name, label, group, value }, text) {
     if (group === STORE && name === 'overwrite') return void switchStore(this.#app);
-    if (name === FIXED_RULE) return void this.#startWith(name, text);
+    if (name === FIXED_RULE) return void restart(this.#app, { [name]: text });
     const wanted = text.trim();
     if (wanted === value) {
       this.#drafts.delete(name);
@@ -270,14 +271,5 @@ export class OptionsPanel {
     this.#invalidOption = name;
     if (wanted === '') this.#app.setFeedback('options', this.#texts.empty({ label }));
     else if (applyTyped(this.#app, 'options', `set ${name} ${wanted}`)) this.#drafts.delete(name);
-  }
-
-  /**
-   * @param {string} name
-   * @param {string} value
-   */
-  #startWith(name, value) {
-    const { settings, view } = this.#app.session;
-    return this.#app.start({ ...settings, traffic: view.traffic, [name]: value });
   }
 }

@@ -3,22 +3,18 @@
 import { html } from 'lit-html';
 import { commandLabel } from '../../../core/model/commands.js';
 import { overwrites } from '../../../core/model/selectors.js';
-import { PRESETS } from '../model/summaries.js';
+import { restart } from '../../../core/session/restart.js';
 import { labTexts } from '../texts/lab.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 
 /**
- * Starts the cluster again with the other store, and with the options that were set during this run.
+ * Starts the cluster again with the other store.
  *
  * @param {App} app
  */
 export function switchStore(app) {
-  const { settings, view } = app.session;
-  const others = Object.fromEntries(Object.entries(settings).filter(([name]) => name !== 'overwrite'));
-  const changed = app.session.options().filter(({ group, value, initial }) => group !== PRESETS && value !== initial);
-  const options = Object.fromEntries(changed.map(({ name, value }) => [name, value]));
-  return app.start({ ...others, ...options, traffic: view.traffic, ...(!overwrites(settings) && { overwrite: true }) });
+  return restart(app, { overwrite: overwrites(app.session.settings) ? undefined : true });
 }
 
 /** @param {App} app */

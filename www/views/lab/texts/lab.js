@@ -129,9 +129,9 @@ export const labTexts = defineMessages('lab', {
   /** Several protocols run side by side, and what the user does to one cluster happens to all. */
   comparison: {
     ended: 'A story is for one protocol, so the comparison has ended.',
-    noLeader: 'There is no leader here, so nothing happens.',
-    noCounterpart: 'No server has the role of {name} here, so nothing happens.',
-    oneSide: 'All servers are on one side here, so nothing happens.',
+    noLeader: 'This cluster stays as it is, because it has no leader.',
+    noCounterpart: 'This cluster stays as it is, because none of its servers has the role of {name}.',
+    oneSide: 'This cluster stays as it is, because all its servers are on one side.',
   },
   /** A new leader has refused a membership change. */
   blockedChange: {

@@ -19,7 +19,8 @@ export const shareTexts = defineMessages('share-dialogs', {
     field: 'The story’s text',
     copy: 'Copy text',
     save: 'Save as file',
-    saved: 'Saved as {file}.',
+    saved: 'Saved as {file}, with all its branches.',
+    savedInPart: 'Saved as {file}, but only the branch on screen, because the whole session is too large for a file.',
     embed: 'Embed…',
   },
   open: {
@@ -29,11 +30,9 @@ export const shareTexts = defineMessages('share-dialogs', {
     submit: 'Open',
     browse: 'Open a file…',
     fileField: 'A story file',
-    effect: 'This replaces the current run.',
+    effect: 'This replaces the current run, which Undo brings back.',
     check: 'Check a history…',
     empty: 'Paste a story or a link first.',
-    /** `error` comes from the parser, in English: "line 3: …". */
-    errorInFile: '“{file}”, {error}',
     errorLine: 'The line with the error',
   },
   qrCode: {
@@ -44,7 +43,7 @@ export const shareTexts = defineMessages('share-dialogs', {
     title: 'Saved runs',
     last: 'Resume your last run',
     earlier: 'Resume an earlier run',
-    branches: '{count} versions: {names}',
+    branches: '{count} branches: {names}',
     none: 'This browser has no saved run. It keeps each run that you change.',
   },
 });

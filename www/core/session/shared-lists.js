@@ -1,0 +1,47 @@
+// Saves lists that share most of their items, such as the scenes before and after an action. Each item is saved once,
+// and a list names its items by ranges of their indexes.
+
+/**
+ * Each has its first index, and the one after its last.
+ *
+ * @typedef {[start: number, end: number][]} Ranges
+ */
+
+/**
+ * @param {Iterable<number>} indexes
+ * @returns {Ranges}
+ */
+export function toRanges(indexes) {
+  /** @type {Ranges} */
+  const ranges = [];
+  for (const index of indexes) {
+    const last = ranges.at(-1);
+    if (last?.[1] === index) last[1] += 1;
+    else ranges.push([index, index + 1]);
+  }
+  return ranges;
+}
+
+/**
+ * @template T
+ * @param {readonly T[]} items
+ * @param {Ranges} ranges
+ */
+export const itemsIn = (items, ranges) => ranges.flatMap(([start, end]) => items.slice(start, end));
+
+/** @template T */
+export class SharedLists {
+  /** @type {Map<T, number>} */
+  #indexes = new Map();
+
+  /** @param {readonly T[]} list */
+  add(list) {
+    for (const item of list) if (!this.#indexes.has(item)) this.#indexes.set(item, this.#indexes.size);
+    return toRanges(list.map((item) => /** @type {number} */ (this.#indexes.get(item))));
+  }
+
+  /** The items of all lists so far. */
+  get items() {
+    return [...this.#indexes.keys()];
+  }
+}
