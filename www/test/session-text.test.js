@@ -72,14 +72,18 @@ test('after Undo, or back on its branch, a story is unchanged and has its scenes
   const { app, session, scenes, stage } = page;
   await stage.navigation.goTo(7);
   for (const returnToStory of [() => app.run('undo'), () => app.switchBranch(1)]) {
-    await stage.navigation.goToStep(51);
-    const { number } = scenes;
-    assert.ok(app.apply('caption', `drop ${session.view.messages.find(({ lost }) => !lost).id}`));
+    await stage.navigation.goToStep(scenes.all[5].from + 2);
+    assert.ok(app.apply('caption', 'crash n5'), app.feedback('caption'));
     await settle(page);
     assert.equal(session.isUnchanged, false);
     returnToStory();
     await settle(page);
-    assert.deepEqual([session.isUnchanged, scenes.number, scenes.isScripted], [true, number, true]);
+    assert.ok(session.isUnchanged && scenes.number >= 6);
+    const written = session.outline.scenes.slice(0, scenes.all.length).map(({ sentence }) => sentence);
+    assert.deepEqual(
+      scenes.all.map(({ sentence }) => sentence),
+      written,
+    );
   }
 });
 

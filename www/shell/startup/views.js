@@ -27,7 +27,7 @@ import { toggleBlackScreen, toggleFullScreen } from '../../core/widgets/projecto
 /** @typedef {'stage' | 'lab' | 'break'} ViewName */
 
 /** @type {import('../../core/widgets/preferences.js').Preference[]} */
-const SETTINGS = ['theme', 'text', 'keys', 'hint', 'path'];
+const SETTINGS = ['theme', 'language', 'text', 'keys', 'hint', 'path'];
 const VIEWS = ['stage', 'lab', 'break'];
 
 /**

@@ -49,7 +49,7 @@ export class WholeSession {
   get #stillPicture() {
     const stage = this.#stage;
     const { current, isInsideScene } = this.#scenes;
-    const showsScene = stage.isVisible && current !== undefined && stage.shownScene === current;
+    const showsScene = current !== undefined && stage.shownScene === current;
     if (!showsScene || !(stage.playState.isPaused || isInsideScene)) return undefined;
     // The scene of an action counts as finished while it still moves.
     const step = stage.playhead.frame?.step ?? current.to;

@@ -80,7 +80,7 @@ export class Scenes extends SceneList {
   get savedPicture() {
     const hasMoved = this.isBehind || this.#branches.hasSwitched;
     if (hasMoved) return undefined;
-    // A stage that was hidden has saved no picture, but may have left the session inside its scene.
+    // A scene that was about to appear has no picture, but the session may wait at its start.
     const { innerStep: step } = this;
     return this.#session.origin.stage?.picture ?? (step === undefined ? undefined : { step });
   }
