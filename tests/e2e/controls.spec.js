@@ -72,6 +72,39 @@ test('wrong settings in the URL or in the form are errors, and "Start over" repe
   await expect(page).toHaveURL(/seed=7/);
 });
 
+test('the request form replaces only its own suggestions and what has been sent', async ({ page }) => {
+  await openPaused(page);
+  await page.keyboard.press('c');
+  const field = page.getByLabel('Request', { exact: true });
+  await expect(field).toBeFocused();
+  const suggestion = await field.inputValue();
+  await field.fill(suggestion);
+  await button(page, 'Send').click();
+  await expect(field).toHaveValue(suggestion);
+
+  const chooseForClient = async (item) => {
+    await page
+      .locator('.lab')
+      .getByRole('button', { name: /^client 1\b/i })
+      .press('Enter');
+    await page.getByRole('menuitem', { name: item, exact: true }).click();
+  };
+  await field.fill('color=red');
+  for (const [item, request] of [
+    ['Write…', 'color=red'],
+    ['Delete…', 'delete color'],
+    ['Read…', 'color=?'],
+    ['Write…', 'color=red'],
+  ]) {
+    await chooseForClient(item);
+    await expect(field).toBeFocused();
+    await expect(field).toHaveValue(request);
+  }
+  await field.press('Enter');
+  await chooseForClient('Write…');
+  await expect(field).toHaveValue(/^\w=\d+$/);
+});
+
 test('a form suggests another key after a write, and keeps what was typed after an error', async ({ page }) => {
   await openPaused(page);
   await page.keyboard.press('c');

@@ -63,6 +63,11 @@ test('a visitor chooses a key, learns why a write is refused, and deletes the ke
   await openFast(page);
   await button(page, 'Write, read or delete a key…').click();
   await expect(key).toHaveValue('a');
+  // A key that the visitor has typed stays, even if it is the suggested one.
+  await key.press('a');
+  await dialog.getByRole('radio', { name: 'Delete' }).check();
+  await expect(key).toHaveValue('a');
+  await dialog.getByRole('radio').first().check();
   await key.fill('two words');
   await key.press('Enter');
   await expect(dialog.getByRole('alert')).toContainText('Type one word as the key');

@@ -1,6 +1,7 @@
 // The form with which a participant writes a key, and what becomes of that write.
 
 import { html } from 'lit-html';
+import { cache } from 'lit-html/directives/cache.js';
 import { problemOf } from '../../core/model/key-value-rules.js';
 import { labelText } from '../../core/model/protocol-words.js';
 import { textAt } from '../../views/stage/text.js';
@@ -112,7 +113,8 @@ export class PhoneWrite {
   }
 
   /**
-   * The form is only hidden, so that it keeps what the user has typed.
+   * The form is only hidden, and its fields are cached while lists replace them, so that it keeps what the user has
+   * typed.
    *
    * @param {Language} language
    * @param {{ isOpen: boolean, isMoving: boolean }} state
@@ -147,7 +149,9 @@ export class PhoneWrite {
      * @param {string[]} words
      */
     const field = (name, words) =>
-      html`<div><label for="write-${name}">${texts[name]}</label>${freeText ? input(name) : list(name, words)}</div>`;
+      html`<div>
+        <label for="write-${name}">${texts[name]}</label>${cache(freeText ? input(name) : list(name, words))}
+      </div>`;
     const submit = onSubmit((_, form) => this.submit(form));
     return html`<form class="phone-panel phone-write" ?hidden=${!isOpen} @submit=${submit}>
       ${field('key', keys)} ${field('value', values)}

@@ -260,8 +260,12 @@ test('a projector and three phones share a lecture, a poll and a cluster, and su
       ['x', '<script>'],
     ];
     await presenter.send({ do: 'set', freeText: true });
+    await forAll(phones, (phone, at) => phone.getByRole('textbox', { name: 'Key' }).fill(writes[at][0]));
+    // What they have typed outlasts a return to the lists.
+    await presenter.send({ do: 'set', freeText: false });
+    await forAll(phones, (phone) => expect(phone.getByRole('combobox', { name: 'Key' })).toBeVisible());
+    await presenter.send({ do: 'set', freeText: true });
     await forAll(phones, async (phone, at) => {
-      await phone.getByRole('textbox', { name: 'Key' }).fill(writes[at][0]);
       await phone.getByRole('textbox', { name: 'Value' }).fill(writes[at][1]);
       await button(phone, 'Write').click();
       await expect(phone.locator('#write-status')).toContainText(writes[at].join('='));

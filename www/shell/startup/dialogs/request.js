@@ -24,6 +24,7 @@ class RequestDialog {
   /** @type {Operation} */
   #operation = 'put';
   #key;
+  #isKeyTyped = false;
   #value;
   #error = '';
 
@@ -56,12 +57,16 @@ class RequestDialog {
    * @param {Operation} operation
    */
   #choose(operation) {
-    const suggestedKey = () => (this.#operation === 'put' ? this.#suggestion : this.#app.suggestedRead()).key;
-    const isSuggested = this.#key === suggestedKey();
     this.#operation = operation;
-    if (isSuggested) this.#key = suggestedKey();
+    if (!this.#isKeyTyped) this.#key = (operation === 'put' ? this.#suggestion : this.#app.suggestedRead()).key;
     this.#error = '';
     this.#render();
+  }
+
+  /** @param {string} key */
+  #typeKey(key) {
+    this.#key = key;
+    this.#isKeyTyped = key.trim() !== '';
   }
 
   /** What the store is going to answer, if that may come as a surprise. */
@@ -141,7 +146,7 @@ class RequestDialog {
       html`<form @submit=${(/** @type {SubmitEvent} */ event) => this.#submit(event)}>
         <div class="row" role="radiogroup" aria-label=${words.operation}>${OPERATIONS.map(choice)}</div>
         <div class="fields">
-          ${this.#field('key', this.#key, (text) => (this.#key = text))} ${this.#operation === 'put' ? valueField : ''}
+          ${this.#field('key', this.#key, (text) => this.#typeKey(text))} ${this.#operation === 'put' ? valueField : ''}
         </div>
         <button type="submit" class="primary">${words.send}</button>
         <p class="note" role="status">${this.#warning}</p>

@@ -22,8 +22,10 @@ const option = (value, label) => html`<option value=${value}>${label}</option>`;
 export class ClientsPanel {
   #host;
   #app;
-  /** What the form has suggested last. What the user has typed instead stays. */
-  #suggestion = '';
+  /** Whether the form has filled the field itself. The text can't tell, because the user may type just the same. */
+  #isSuggested = true;
+  /** What the user has typed and not yet sent. */
+  #draft = '';
 
   /**
    * @param {HTMLElement} host
@@ -53,7 +55,8 @@ export class ClientsPanel {
       const field = /** @type {HTMLSelectElement | null} */ (elements.namedItem(name));
       if (value !== undefined && field) field.value = value;
     }
-    if (operation || this.#field?.value === this.#suggestion) this.#suggest(operation);
+    if (this.#draft) this.#offerDraft(operation);
+    else if (operation || this.#isSuggested) this.#suggest(operation);
     this.#field?.focus();
     this.#field?.select();
   }
@@ -62,19 +65,59 @@ export class ClientsPanel {
     return this.#host.querySelector('input');
   }
 
-  /** Writes a request into the field that will succeed. */
-  #suggest(operation = 'put') {
+  /** @param {string} text as it was typed */
+  #readRequest(text) {
+    const { wasm } = this.#app.session;
+    return wasm.read_request(withAsciiSigns(text, wasm));
+  }
+
+  /**
+   * Another operation takes only the draft's key, and the whole draft returns with its own operation.
+   *
+   * @param {string | undefined} operation
+   */
+  #offerDraft(operation) {
+    const request = this.#readRequest(this.#draft);
+    if (request && operation && operation !== request.operation) this.#suggest(operation, request.key);
+    else this.#fill(this.#draft, { isSuggested: false });
+  }
+
+  /**
+   * Writes a request into the field, by default one that will succeed.
+   *
+   * @param {string} [operation]
+   * @param {string} [typedKey]
+   */
+  #suggest(operation = 'put', typedKey = undefined) {
     const { view, settings } = this.#app.session;
-    const { key, value } = suggestWrite(view, settings);
-    const request = operation === 'put' ? `put ${key} ${value}` : `${operation} ${findLastKey(view) ?? key}`;
-    this.#suggestion = commandText(request);
-    if (this.#field) this.#field.value = this.#suggestion;
+    const write = suggestWrite(view, settings);
+    const request =
+      operation === 'put'
+        ? `put ${typedKey ?? write.key} ${write.value}`
+        : `${operation} ${typedKey ?? findLastKey(view) ?? write.key}`;
+    this.#fill(commandText(request), { isSuggested: true });
+  }
+
+  /**
+   * @param {string} text
+   * @param {{ isSuggested: boolean }} origin
+   */
+  #fill(text, { isSuggested }) {
+    this.#isSuggested = isSuggested;
+    if (this.#field) this.#field.value = text;
     this.render();
   }
+
+  #onInput = () => {
+    this.#isSuggested = false;
+    this.#draft = this.#field?.value.trim() ?? '';
+    this.render();
+  };
 
   render() {
     const { view } = this.#app.session;
     const { label, columns } = this.#texts;
+    const isNew = !this.#field;
     render(
       html`${this.#form()}
         <div class="scroll" tabindex="0" role="group" aria-label=${label}>
@@ -94,14 +137,14 @@ export class ClientsPanel {
         <p class="note">${describeStore(this.#app)}</p>`,
       this.#host,
     );
-    if (this.#suggestion === '') this.#suggest();
+    if (isNew) this.#suggest();
   }
 
   #form() {
-    const { view, vocabulary, wasm } = this.#app.session;
+    const { view, vocabulary } = this.#app.session;
     const texts = this.#texts;
     const tag = this.#tag;
-    const isRead = wasm.read_request(withAsciiSigns(this.#field?.value ?? '', wasm))?.operation === 'get';
+    const isRead = this.#readRequest(this.#field?.value ?? '')?.operation === 'get';
     const toggleTraffic = () => this.#app.apply('clients', `traffic ${view.traffic ? 'off' : 'on'}`);
     const targets = view.nodes.filter((node) => node.accepts_clients);
     return html`<form class="request" novalidate @submit=${this.#submit}>
@@ -114,7 +157,7 @@ export class ClientsPanel {
           autocomplete="off"
           autocapitalize="off"
           spellcheck="false"
-          @input=${() => this.render()}
+          @input=${this.#onInput}
         />
         <select name="client" aria-label=${texts.client}>
           <option value="">${texts.anyClient}</option>
@@ -178,6 +221,7 @@ export class ClientsPanel {
     const readStep = `get ${client} ${request.key}${by ? ` by ${by}` : ''}`;
     const readWarning = request.operation === 'get' ? session.stepWarning(readStep) : undefined;
     this.#app.setFeedback('clients', warning ?? keyWarning ?? readWarning);
-    if (request.operation === 'put' && text('request') === this.#suggestion) this.#suggest();
+    this.#draft = '';
+    if (request.operation === 'put' && this.#isSuggested) this.#suggest();
   };
 }
