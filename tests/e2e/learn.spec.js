@@ -112,6 +112,8 @@ test('a task helps, says when it is solved, and shows a solution', async ({ page
   await expect(title).toHaveText('Task: Make n5 the leader.');
   await expect(task.getByRole('button', { name: 'Undo' })).toBeDisabled();
 
+  await page.reload();
+  await expect(page.locator('#task')).toContainText('You have solved this task.');
   await page.goto('/learn/');
   await expect(listed(page, 'election')).toContainText(/minutes( · done)? · task solved/);
 });
@@ -188,11 +190,100 @@ test('clicking through the exam earns only the first answers, until the reader s
   await expect(page.getByText('Counted as wrong')).toHaveCount(firstChoices.length - lucky);
 
   await result.getByRole('button', { name: 'Start again' }).press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(page.locator('#started-again').getByRole('button', { name: 'Undo' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(score).toBeInViewport();
+  await result.getByRole('button', { name: 'Start again' }).press('Enter');
   await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
   await expect(result).toContainText(`${firstChoices.length} unanswered`);
   await expect(page.locator('.grade, .reason:visible, input:checked, .question [aria-pressed]')).toHaveCount(0);
   await page.locator('fieldset[data-question] [data-is-right=true]').first().click();
-  await expect(result).toContainText(`1 of ${firstChoices.length} right`);
+  await expect(result.getByRole('status').first()).toContainText(`1 of ${firstChoices.length} right`);
+
+  await page.reload();
+  await expectAccessible(page, { include: '#result' });
+  await result.getByRole('button', { name: 'Restore' }).click();
+  await expect(page.getByText('Counted as wrong')).toHaveCount(firstChoices.length - lucky);
+  await expect(result.locator('.attempts li')).toContainText([`${firstChoices.length - 1} unanswered`]);
+});
+
+test('a lesson marks the answers of both tabs and of an earlier release, also after a reload', async ({ page }) => {
+  const other = await page.context().newPage();
+  await page.goto('/learn/');
+  await page.evaluate(() => {
+    localStorage['raft-playground.lessons'] = '{"who-may-win":{"isDone":false,"right":["question-1"]}}';
+  });
+  for (const tab of [page, other]) await tab.goto('/learn/who-may-win.html');
+  await skipQuestions(page);
+  await other.locator('fieldset[data-question]').last().locator('[data-is-right=false]').first().click();
+  const exercise = page.locator('.exercise').first();
+  for (const right of await exercise.locator('[data-is-right=true]').all()) await right.check();
+  await exercise.getByRole('button', { name: 'Check' }).click();
+
+  const marks = ['You got it right.', 'Answered, but not quite right.', 'You got it right.'];
+  await expect(other.locator('.answered')).toHaveText(marks);
+  await page.reload();
+  await expect(page.locator('.answered:visible')).toHaveText(marks);
+  await expectAccessible(page, { include: '.question, .exercise' });
+});
+
+test('a lesson and the exam say once that a full storage keeps no answers', async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  for (const lesson of ['who-may-win', 'exam']) {
+    await page.goto(`/learn/${lesson}.html`);
+    await skipQuestions(page);
+    const choices = page.locator('fieldset[data-question] [data-is-right=true]');
+    await choices.first().click();
+    await choices.last().click();
+    await expect(page.getByRole('alert')).toHaveText([/storage is full or blocked/]);
+    await expect(page.locator('.answered, .grade')).toHaveCount(2);
+  }
+});
+
+test('saved progress joins that of another browser, and Undo takes it back', { tag: '@firefox' }, async ({ page }) => {
+  const answerIn = async (lesson) => {
+    await page.goto(`/learn/${lesson}.html`);
+    await skipQuestions(page);
+    await page.locator('fieldset[data-question] [data-is-right=true]').first().click();
+    await page.goto('/learn/');
+  };
+  const open = async (name, buffer) => {
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: 'Open progress…' }).click();
+    await (await chooser).setFiles({ name, mimeType: 'application/json', buffer });
+  };
+  await answerIn('one-server');
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save progress' }).click();
+  const saved = readFileSync(await (await download).path());
+  await page.evaluate(() => localStorage.clear());
+  await answerIn('majority');
+
+  await open('<b>half.json', saved.subarray(0, saved.length / 2));
+  await expect(page.getByRole('alert')).toContainText('“<b>half.json” is cut off or damaged.');
+  await open('mine.json', saved);
+  await expect(page.locator('#progress')).toContainText('The progress in “mine.json” was added to yours.');
+  await expect(page.locator('.result:not(:empty)')).toHaveText([/1 of \d+/, /1 of \d+/]);
+  await expectAccessible(page, { include: '#progress' });
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(listed(page, 'one-server')).not.toContainText('questions right');
+  await expect(listed(page, 'majority')).toContainText('questions right');
+
+  // Undo must not erase what another tab has stored in the meantime.
+  await open('mine.json', saved);
+  await expect(listed(page, 'one-server')).toContainText('questions right');
+  const other = await page.context().newPage();
+  await other.goto('/learn/exam.html');
+  await other.locator('fieldset[data-question] [data-is-right=true]').first().click();
+  await expect(listed(page, 'exam')).toContainText('questions right');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(page.getByRole('alert')).toContainText('would erase newer answers');
+  await expect(page.locator('.result:not(:empty)')).toHaveCount(3);
 });
 
 test('the result of the exam is a link, which shows it to others', async ({ page, context }) => {

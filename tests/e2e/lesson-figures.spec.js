@@ -86,7 +86,7 @@ test.describe('on a phone', () => {
     await expect(figure).toBeInViewport({ ratio: 0.99 });
     await expect(figure.locator('.sentence')).toHaveText(await card.locator('strong').textContent());
     await expect(figure.locator('.quiz button').first()).toBeFocused();
-    await expect(card).not.toHaveAttribute('data-outcome');
+    await expect(card.locator('[data-outcome]')).toHaveCount(0);
     await page.keyboard.press('Space');
     await figure.getByRole('button', { name: 'Check' }).press('Enter');
     const verdict = await figure.locator('.verdict').textContent();
@@ -128,6 +128,7 @@ test('a card plays each scene up to its question, and even a wrong answer unfold
   await page.goto('/learn/');
   await page.goto('/learn/a-write.html#what-a-write-costs');
   await expect(text).toBeVisible();
+  await expect(passage.locator('[data-outcome]')).toHaveText(['Answered, but not quite right.']);
   await expect(page.locator('#what-a-write-costs')).toBeInViewport();
 });
 

@@ -139,7 +139,8 @@ async function addPictures({ folder, texts, stage, translate }, from, html, name
     const [{ scenario, scene = '1', controls }] = figuresOf(tag);
     const { sentenceOf, task } = stories.get(scenario) ?? {};
     const button = task ? stage.task.start : stage.tryIt;
-    const hint = task || controls === 'full' ? `\n<p class="hint">${texts.hint({ button })}</p>` : '';
+    const taskName = task ? ` data-task="${escapeXml(task)}"` : '';
+    const hint = task || controls === 'full' ? `\n<p class="hint"${taskName}>${texts.hint({ button })}</p>` : '';
     const sentence = sentenceOf?.(scene);
     const said = escapeXml(translate(sentence ?? ''));
     const picture = `<img src="${wayTo(folder)}pictures/${scenario}-${scene}.svg" alt="${said}" loading="lazy" /><span>${said}</span>`;
@@ -176,12 +177,13 @@ const linksToLanguages = ({ folder }, name) =>
  *
  * @param {Edition['texts']} texts
  */
-const scriptTexts = ({ right, wrong, practice, print, newerProgress, closeFigure, card }) => ({
+const scriptTexts = ({ right, wrong, practice, print, newerProgress, unsaved, closeFigure, marks }) => ({
   right: right({ reason: '{reason}' }),
   wrong: wrong({ reason: '{reason}' }),
   newerProgress,
+  unsaved,
   closeFigure,
-  card: { right: card.right, wrong: card.wrong },
+  marks,
   practice: { right: practice.right, wrong: practice.wrong, several: practice.several },
   print: { lesson: print.lesson, withAnswers: print.withAnswers },
 });
@@ -212,7 +214,7 @@ function pageOf(edition, page, wording = edition) {
   const { title, description, name, content, place = '', script = 'raft-playground.js' } = page;
   const { tag, folder, texts } = edition;
   const root = wayTo(folder);
-  // Only these pages show progress, which needs more texts and the earlier names of questions.
+  // Only these pages show results, which need more texts.
   const results = ['index', 'exam'].includes(name)
     ? `<script src="${root}${scriptFor('results', wording.tag)}.js"></script>`
     : '';
@@ -351,6 +353,7 @@ async function indexPage(edition, from, lessons) {
 <p>${texts.introduction}</p>
 <p><a class="button primary start" href="${lessons[0].name}.html">${texts.startWith({ number: 1 })}</a></p>
 <p>${texts.howToRead({ minutes: lessons[0].minutes })}</p>${origin}
+<div id="progress"></div>
 ${(await Promise.all(parts)).join('\n')}
 <p>${texts.wholeCourse({ hours })}</p>
 <p><a href="practice.html">${texts.practice.link}</a></p>

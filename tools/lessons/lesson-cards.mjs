@@ -95,6 +95,6 @@ export function addCards(html, figure, { texts, translate }) {
     const id = `${figure.id}-question-${scene}`;
     const words = `<strong id="${id}">${escapeXml(translate(question.text))}</strong>`;
     const button = `<button type="button" aria-describedby="${id}">${texts.card.ask}</button>`;
-    return `<p class="question-card" data-question="${escapeXml(question.text)}" data-asks="${scene}">${words} ${button} <span class="outcome"></span></p>`;
+    return `<p class="question-card" data-question="${escapeXml(question.text)}" data-asks="${scene}">${words} ${button}</p>`;
   });
 }

@@ -1,30 +1,14 @@
 // The text after a question usually answers it, so the rest of its section becomes a fold, which
 // www/teaching/course/folds.js keeps closed until the reader answers or skips. A later question of the same section is
 // inside that fold, because its wording can give the earlier answer away.
-import { currentName } from '../../www/teaching/course/progress.js';
-import { RENAMED_QUESTIONS } from '../../www/teaching/course/renamed-questions.js';
-import { escapeXml } from '../../www/views/stage/to-svg.js';
 
 /** A card or a multiple-choice question with its name, and what follows it. An anchor at the end is the next section's. */
 const QUESTION_AND_REST =
   /(<(p|fieldset) class="question[^>]* data-question="([^"]*)".*?<\/\2>)(.*?)(?=(?:<div id="[^"]*"><\/div>\s*)?$)/s;
 
 /**
- * The names under which saved progress may know a question, the current one first. With these in the page, its script
- * needn't load the renamed questions of all lessons.
- *
- * @param {string} lesson
- * @param {string} name escaped, as the results are
- */
-function namesOf(lesson, name) {
-  const renamed = Object.keys(RENAMED_QUESTIONS[lesson] ?? {});
-  const earlier = renamed.filter((old) => escapeXml(currentName(lesson, old)) === name);
-  return [name, ...earlier.map(escapeXml)];
-}
-
-/**
  * @param {string} html of a section, with its finished cards and questions
- * @param {Pick<import('./lesson-files.mjs').Lesson, 'name' | 'rules'>} lesson
+ * @param {Pick<import('./lesson-files.mjs').Lesson, 'rules'>} lesson
  * @param {import('./book.mjs').Edition['texts']['fold']} texts
  */
 export function addFolds(html, lesson, texts) {
@@ -36,9 +20,8 @@ export function addFolds(html, lesson, texts) {
   const fold = (text) =>
     text.replace(QUESTION_AND_REST, (all, question, _, name, rest) => {
       if (!rest.trim()) return all;
-      const names = namesOf(lesson.name, name).join('&#10;');
       // paper.mjs would take the end of a <div> for the end of the passage.
-      return `${question}${notice}<section class="fold" data-heading="${heading}" data-names="${names}">${fold(rest)}</section>`;
+      return `${question}${notice}<section class="fold" data-heading="${heading}" data-follows="${name}">${fold(rest)}</section>`;
     });
   return fold(html);
 }

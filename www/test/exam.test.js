@@ -60,7 +60,7 @@ test('a task is no question, and an exam with all answers right is done', () => 
 });
 
 /** What each load of the exam's page makes. */
-const openExam = () => new FirstAnswers('exam', ['Why?', 'How?', 'broken-rule 2 7']);
+const openExam = () => new FirstAnswers(['Why?', 'How?', 'broken-rule 2 7']);
 
 test('only the first answer counts, also after a reload or in another tab', () => {
   useStorage();
@@ -76,16 +76,53 @@ test('only the first answer counts, also after a reload or in another tab', () =
   assert.equal(resultOf('exam', 3, []).right, 1);
 });
 
-test('starting again forgets the answers, but neither the task nor the other lessons', () => {
+test('starting again clears the answers, but neither the task nor the other lessons', () => {
   useStorage();
   saveProgress('election', () => ({ isDone: true, right: ['Why?'] }));
   saveProgress('exam', () => ({ isDone: false, right: ['Do it.', 'How?'], wrong: ['Why?'] }));
   const exam = openExam();
-  exam.clear();
+  exam.startAgain();
   assert.deepEqual(openExam().read(), [undefined, undefined, undefined]);
   exam.record(0, true);
   assert.deepEqual(resultOf('exam', 3, ['Do it.']), { right: 1, isSolved: true, isDone: false });
   assert.equal(resultOf('election', 1, []).right, 1);
+});
+
+test('each attempt can be restored, also after a reload, and restoring keeps the current one', () => {
+  useStorage();
+  saveProgress('exam', () => ({ isDone: false, right: ['Do it.', 'How?'], wrong: ['Why?'] }));
+  openExam().startAgain();
+  openExam().startAgain();
+  openExam().record(0, true);
+  openExam().startAgain();
+  openExam().record(2, false);
+
+  const exam = openExam();
+  const [first] = exam.attempts;
+  // The second tab's list is out of date.
+  for (const tab of [exam, openExam()]) tab.restore(first);
+  assert.deepEqual(exam.read(), [false, true, undefined]);
+  assert.deepEqual(
+    exam.attempts.map((attempt) => exam.read(attempt)),
+    [
+      [true, undefined, undefined],
+      [undefined, undefined, false],
+    ],
+  );
+  assert.equal(resultOf('exam', 3, ['Do it.']).isSolved, true);
+});
+
+test('answers that a full storage refused are stored later, beside those of another tab', () => {
+  const storage = useStorage();
+  const exam = openExam();
+  storage.room = 0;
+  exam.record(0, true);
+  assert.equal(exam.isSaved, false);
+  storage.room = Infinity;
+  openExam().record(1, false);
+  exam.record(2, true);
+  assert.equal(exam.isSaved, true);
+  assert.deepEqual(openExam().read(), [true, false, true]);
 });
 
 test('first answers count until the reload if the storage is full or newer', () => {
@@ -97,8 +134,10 @@ test('first answers count until the reload if the storage is full or newer', () 
     exam.record(0, true);
     exam.record(1, true);
     assert.deepEqual(exam.read(), [false, true, undefined]);
-    exam.clear();
+    exam.startAgain();
     assert.deepEqual(exam.read(), [undefined, undefined, undefined]);
+    exam.restore(exam.attempts[0]);
+    assert.deepEqual(exam.read(), [false, true, undefined]);
   }
   assert.equal(localStorage.getItem('raft-playground.lessons'), newer);
 });
@@ -113,10 +152,10 @@ for (const { release, text } of releasedFiles('storage.json')) {
     const stored = meant.right.exam.map((name) => currentName('exam', name));
     const expected = questions.map((name) => stored.includes(name));
     assert.ok(expected.includes(true));
-    const exam = new FirstAnswers('exam', questions);
+    const exam = new FirstAnswers(questions);
     for (const at of questions.keys()) exam.record(at, false);
     assert.deepEqual(exam.read(), expected);
-    exam.clear();
+    exam.startAgain();
     assert.deepEqual(new Set(exam.read()), new Set([undefined]));
   });
 }

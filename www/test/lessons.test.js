@@ -126,16 +126,11 @@ const asked = (name) => `<fieldset class="question" data-question="${name}">?</f
 test('folds nest, and leave out a last question, the anchor of the next section, and the exam', () => {
   const html = `a${asked('A')}b${asked('B')}c${asked('C')}\n<div id="old"></div>\n`;
   const outline = addFolds(html, { name: 'new' }, wording.texts.fold)
-    .replace(/<p class="fold-notice".*?data-names="(\w)">/g, '$1(')
+    .replace(/<p class="fold-notice".*?data-follows="(\w)">/g, '$1(')
     .replaceAll('</section>', ')')
     .replace(/<\/?fieldset.*?>|\n/g, '');
   assert.equal(outline, 'a?A(b?B(c?))<div id="old"></div>');
   assert.equal(addFolds(html, { name: 'exam', rules: 'a' }, wording.texts.fold), html);
-});
-
-test('a fold knows the earlier names of its question', () => {
-  const lesson = lessons.find(({ name }) => name === 'election');
-  assert.match(addFolds(`${asked(lesson.questions[0])}a`, lesson, wording.texts.fold), /&#10;question-1\b/);
 });
 
 test('no lesson has a mistake in its number, its questions or its links', async () => {
@@ -257,7 +252,7 @@ test('each figure has a name of its own, and on paper its story has its end afte
 test('each card of each lesson has a fold', () => {
   const cards = [...pages.values()].flatMap((html) => html.match(/<p class="question-card".*/g) ?? []);
   assert.ok(cards.length > 0);
-  for (const line of cards) assert.match(line, /data-question="([^"]+)".*<section class="fold"[^>]* data-names="\1/);
+  for (const line of cards) assert.match(line, /data-question="([^"]+)".*<section class="fold"[^>]* data-follows="\1/);
 });
 
 test('on paper each question of a figure comes once, at its card, beside a picture without verdicts', () => {

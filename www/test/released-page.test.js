@@ -10,7 +10,7 @@ import { decodeLink } from '../core/session/share-link.js';
 import { parseOptions } from '../core/session/url-options.js';
 import { parseResult } from '../teaching/course/exam.js';
 import { addressOf, parseAddress } from '../teaching/course/exercise-html.js';
-import { currentName, readProgress, rightAnswers, saveProgress, wrongAnswers } from '../teaching/course/progress.js';
+import { currentName, outcomesOf, readProgress, rightAnswers, saveProgress } from '../teaching/course/progress.js';
 import { Drafts } from '../teaching/lecture/drafts.js';
 import { writeLecture } from '../teaching/lecture/lecture-file.js';
 import { PANEL_NAMES } from '../views/lab/panels/index.js';
@@ -49,7 +49,8 @@ for (const { release, storage, meant } of stored) {
     }
     for (const [lesson, questions] of Object.entries(meant.wrong ?? {})) {
       const names = questions.map((/** @type {string} */ name) => currentName(lesson, name));
-      assert.deepEqual(wrongAnswers(lesson), new Set(names.filter(Boolean)), lesson);
+      const wrong = [...outcomesOf(lesson)].filter(([, isRight]) => !isRight).map(([name]) => name);
+      assert.deepEqual(new Set(wrong), new Set(names.filter(Boolean)), lesson);
     }
   });
 }

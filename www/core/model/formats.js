@@ -8,6 +8,7 @@ export const FORMATS = {
   lectureWithSlides: 2,
   lectureWithDiagramsOrAnswers: 3,
   preference: 1,
+  progress: 1,
   session: 1,
   story: 1,
 };

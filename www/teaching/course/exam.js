@@ -7,6 +7,8 @@
 import { escapeXml } from '../../views/stage/to-svg.js';
 import { copyText } from '../../core/widgets/clipboard.js';
 import { FirstAnswers } from './first-answers.js';
+import { followProgress } from './progress.js';
+import { explainUnsaved } from './unsaved.js';
 
 const START = '#result=';
 
@@ -36,6 +38,17 @@ export function parseResult(hash, ruleLists) {
 export const resultHash = (answers, format) => `${START}${answers.map(Number).join('')}&format=${format}`;
 
 /**
+ * @param {(boolean | undefined)[]} answers
+ * @param {Texts['exam']} texts
+ */
+function scoreHtml(answers, texts) {
+  const right = answers.filter(Boolean).length;
+  const open = answers.filter((answer) => answer === undefined).length;
+  const unanswered = open > 0 ? ` · ${texts.unanswered({ count: open })}` : '';
+  return `<strong>${texts.rightOf({ right, all: answers.length })}</strong>${unanswered}`;
+}
+
+/**
  * @param {string[]} rules the rule of each question
  * @param {(boolean | undefined)[]} answers the rule of an unanswered question is not listed: it would give a hint
  * @param {Texts['exam']} texts
@@ -45,10 +58,7 @@ export function summaryHtml(rules, answers, texts) {
     const items = rules.filter((_, at) => answers[at] === isRight).map((rule) => `<li>${escapeXml(rule)}</li>`);
     return items.length > 0 ? `<div><h3>${title}</h3><ul>${items.join('')}</ul></div>` : '';
   };
-  const right = answers.filter(Boolean).length;
-  const open = answers.filter((answer) => answer === undefined).length;
-  const unanswered = open > 0 ? ` · ${texts.unanswered({ count: open })}` : '';
-  return `<p><strong>${texts.rightOf({ right, all: answers.length })}</strong>${unanswered}</p>
+  return `<p>${scoreHtml(answers, texts)}</p>
 <div class="rules">${list(texts.mastered, { isRight: true })}${list(texts.toPractice, { isRight: false })}</div>`;
 }
 
@@ -81,30 +91,66 @@ function resetQuestion(question) {
 }
 
 /**
+ * Lists the earlier attempts, each with a button that restores it.
+ *
+ * @param {FirstAnswers} firstAnswers
+ * @param {Texts['exam']} texts
+ */
+function attemptsHtml(firstAnswers, texts) {
+  const items = firstAnswers.attempts.map((attempt, at) => {
+    const score = scoreHtml(firstAnswers.read(attempt), texts);
+    const button = `<button type="button" value="${at}" aria-describedby="attempt-${at}">${texts.restore}</button>`;
+    return `<li class="fields"><span id="attempt-${at}">${score}</span>${button}</li>`;
+  });
+  return items.length > 0 ? `<h3>${texts.attempts}</h3><ul>${items.join('')}</ul>` : '';
+}
+
+/**
+ * Takes the reader to the top of the exam, where its first question's figure is, and offers the way back there.
+ *
+ * @param {() => void} undo
+ * @param {Texts} texts
+ */
+function offerUndo(undo, texts) {
+  const offer = document.createElement('p');
+  offer.id = 'started-again';
+  offer.className = 'fields';
+  offer.tabIndex = -1;
+  offer.innerHTML = `<span>${texts.exam.startedAgain}</span><button type="button">${texts.undo}</button>`;
+  offer.querySelector('button')?.addEventListener('click', undo);
+  document.querySelector('main')?.prepend(offer);
+  offer.focus({ preventScroll: true });
+  scrollTo(0, 0);
+}
+
+/**
  * Grades the questions and exercises of the exam, and shows the result.
  *
- * @param {string} lesson
  * @param {Texts} book
  */
-export function showExamResult(lesson, book) {
+export function showExamResult(book) {
   const { exam: texts, copying } = book;
   const own = document.getElementById('result');
   if (!own) return;
   /** @type {string[][]} */
   const ruleLists = JSON.parse(own.dataset.rules ?? '');
   const rules = ruleLists[ruleLists.length - 1];
-  own.innerHTML = `<h2>${texts.title}</h2>
+  own.innerHTML = `<h2 tabindex="-1">${texts.title}</h2>
 <p>${texts.firstAnswers}</p>
 <div role="status"></div>
 <p class="fields"><label>${texts.address} <input readonly /></label><button type="button">${copying.copy}</button><span role="status"></span></p>
-<p class="fields"><button type="button" aria-describedby="again">${texts.again}</button><span id="again">${texts.againNote}</span></p>`;
+<p class="fields"><button type="button" aria-describedby="again">${texts.again}</button><span id="again">${texts.againNote}</span></p>
+<div class="attempts"></div>`;
   const [summary, copied] = own.querySelectorAll('[role=status]');
   const [copy, again] = own.querySelectorAll('button');
   const link = /** @type {HTMLInputElement} */ (own.querySelector('input'));
+  const attempts = /** @type {HTMLElement} */ (own.querySelector('.attempts'));
   const questions = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('[data-question], .exercise')]);
   for (const question of questions) question.toggleAttribute('data-graded', true);
   const names = questions.map(({ dataset }) => dataset.exercise ?? dataset.question ?? '');
-  const firstAnswers = new FirstAnswers(lesson, names);
+  const firstAnswers = new FirstAnswers(names);
+  /** Those in the list, which another tab can outdate. @type {FirstAnswers['attempts']} */
+  let listed = [];
 
   const update = () => {
     const answers = firstAnswers.read();
@@ -113,12 +159,25 @@ export function showExamResult(lesson, book) {
     link.value = new URL(resultHash(answers.map(Boolean), ruleLists.length), location.href).href;
     copied.textContent = '';
     again.disabled = answers.every((answer) => answer === undefined);
+    listed = firstAnswers.attempts;
+    attempts.innerHTML = attemptsHtml(firstAnswers, texts);
   };
-  update();
-  addEventListener('storage', update);
+  const showOtherAttempt = () => {
+    document.getElementById('started-again')?.remove();
+    for (const question of questions) resetQuestion(question);
+    update();
+  };
+  const restore = (/** @type {import('./progress.js').Answers} */ attempt) => {
+    firstAnswers.restore(attempt);
+    showOtherAttempt();
+    // The button with the focus has gone.
+    own.querySelector('h2')?.focus();
+  };
+  followProgress(update);
   for (const [at, question] of questions.entries()) {
     question.addEventListener('answered', (event) => {
       firstAnswers.record(at, /** @type {CustomEvent<{ isRight: boolean }>} */ (event).detail.isRight);
+      if (!firstAnswers.isSaved) explainUnsaved(question, book.unsaved);
       update();
     });
   }
@@ -126,12 +185,13 @@ export function showExamResult(lesson, book) {
     copied.textContent = await copyText(link.value, link, copying);
   });
   again.addEventListener('click', () => {
-    firstAnswers.clear();
-    for (const question of questions) resetQuestion(question);
-    update();
-    // The first question is about a figure above it.
-    document.getElementById('content')?.focus({ preventScroll: true });
-    scrollTo(0, 0);
+    firstAnswers.startAgain();
+    showOtherAttempt();
+    const previous = listed[listed.length - 1];
+    offerUndo(() => restore(previous), book);
+  });
+  attempts.addEventListener('click', ({ target }) => {
+    if (target instanceof HTMLButtonElement) restore(listed[Number(target.value)]);
   });
   showSharedResult(ruleLists, book);
   addEventListener('hashchange', () => showSharedResult(ruleLists, book));

@@ -5,7 +5,7 @@ import { connectCards } from './cards.js';
 import { createDock } from './dock.js';
 
 /** @typedef {import('../../shell/embed/raft-playground.js').RaftPlayground} Figure */
-/** @typedef {Pick<ReturnType<typeof import('./texts/book.js').bookTexts>, 'closeFigure' | 'card'>} Texts */
+/** @typedef {Pick<ReturnType<typeof import('./texts/book.js').bookTexts>, 'closeFigure'>} Texts */
 
 /** The names in the text, without those in the SVG of a diagram. */
 const NAMES = '.name:not(text)';
@@ -107,9 +107,8 @@ export function sceneOf(event) {
  *
  * @param {Element} passage
  * @param {Figure} figure
- * @param {Texts} texts
  */
-function followLinks(passage, figure, texts) {
+function followLinks(passage, figure) {
   const links = /** @type {HTMLElement[]} */ ([...passage.querySelectorAll('a[data-scene]')]);
   figure.addEventListener('scene', (event) => {
     const current = sceneOf(event);
@@ -121,7 +120,7 @@ function followLinks(passage, figure, texts) {
       figure.goTo(link.dataset.scene ?? 1);
     });
   }
-  connectCards(passage, figure, texts.card);
+  connectCards(passage, figure);
 }
 
 /** @param {Texts} texts */
@@ -153,6 +152,6 @@ export function connectFigures(texts) {
       bringIntoView(figure, pointer);
     });
     shareTabStop(names.filter((name) => !name.closest('a')));
-    followLinks(passage, figure, texts);
+    followLinks(passage, figure);
   }
 }

@@ -1,34 +1,44 @@
 // The exam counts only the first answer to each question, until the reader starts again.
 
-import { currentName, rightAnswers, saveProgress, wrongAnswers } from './progress.js';
+import { restoreAttempt, startAttempt } from './attempts.js';
+import { EXAM, currentName, outcomesOf, progressOf, saveProgress, withAnswer } from './progress.js';
+
+/** @import { Answers, LessonProgress } from './progress.js' */
+/** @typedef {(progress: LessonProgress) => LessonProgress} Change */
 
 export class FirstAnswers {
-  #lesson;
   #questions;
-  /** What the storage did not take, because it is forbidden, full or newer. @type {Map<string, boolean>} */
-  #unsaved = new Map();
+  /** What the storage did not take, because it is blocked, full or newer. @type {Change[]} */
+  #unsaved = [];
 
-  /**
-   * @param {string} lesson
-   * @param {string[]} questions the names of those that count, in their order
-   */
-  constructor(lesson, questions) {
-    this.#lesson = lesson;
+  /** @param {string[]} questions the names of those that count, in their order */
+  constructor(questions) {
     this.#questions = questions;
   }
 
+  get isSaved() {
+    return this.#unsaved.length === 0;
+  }
+
+  /** The earlier attempts, oldest first. */
+  get attempts() {
+    return this.#progress.attempts ?? [];
+  }
+
+  /** This reads the storage anew, because another tab may have answered. */
+  get #progress() {
+    return this.#unsaved.reduce((progress, change) => change(progress), progressOf(EXAM));
+  }
+
   /**
-   * Whether each answer was right. This reads the storage anew, because another tab may have answered.
+   * Whether each answer was right.
    *
+   * @param {Answers} [attempt] by default the current one
    * @returns {(boolean | undefined)[]} undefined for a question without an answer
    */
-  read() {
-    const right = rightAnswers(this.#lesson);
-    const wrong = wrongAnswers(this.#lesson);
-    return this.#questions.map((name) => {
-      if (right.has(name)) return true;
-      return wrong.has(name) ? false : this.#unsaved.get(name);
-    });
+  read(attempt = this.#progress) {
+    const outcomes = outcomesOf(EXAM, attempt);
+    return this.#questions.map((name) => outcomes.get(name));
   }
 
   /**
@@ -38,17 +48,24 @@ export class FirstAnswers {
    * @param {boolean} isRight
    */
   record(at, isRight) {
-    if (this.read()[at] !== undefined) return;
     const name = this.#questions[at];
-    const list = isRight ? 'right' : 'wrong';
-    saveProgress(this.#lesson, (progress) => ({ ...progress, [list]: [...(progress[list] ?? []), name] }));
-    if (this.read()[at] === undefined) this.#unsaved.set(name, isRight);
+    this.#change((exam) => (outcomesOf(EXAM, exam).has(name) ? exam : withAnswer(exam, name, isRight)));
   }
 
-  /** Forgets all answers. The task is no part of the result, so it stays solved. */
-  clear() {
-    const isKept = (/** @type {string} */ name) => !this.#questions.includes(currentName(this.#lesson, name));
-    saveProgress(this.#lesson, ({ isDone, right }) => ({ isDone, right: right.filter(isKept) }));
-    this.#unsaved.clear();
+  startAgain() {
+    this.#change((exam) => startAttempt(exam, this.#isGraded));
+  }
+
+  /** @param {Answers} attempt one of `attempts` */
+  restore(attempt) {
+    this.#change((exam) => restoreAttempt(exam, attempt, this.#isGraded));
+  }
+
+  #isGraded = (/** @type {string} */ name) => this.#questions.includes(currentName(EXAM, name));
+
+  /** @param {Change} change */
+  #change(change) {
+    this.#unsaved.push(change);
+    if (saveProgress(EXAM, () => this.#progress)) this.#unsaved = [];
   }
 }

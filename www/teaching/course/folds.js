@@ -1,12 +1,9 @@
 // The text after a question stays folded until the reader answers or skips; see tools/lessons/lesson-folds.mjs.
 
-import { answeredName, readProgress, saveProgress } from './progress.js';
+import { answeredName, currentName, followProgress, joinNames, progressOf, saveProgress } from './progress.js';
 
 /** Call this before the text is parsed, so that no answer shows until `connectFolds` takes over. */
 export const hideFolds = () => document.documentElement.classList.add('awaits-folds');
-
-/** @param {HTMLElement} fold */
-const namesOf = (fold) => (fold.dataset.names ?? '').split('\n');
 
 /** @param {HTMLElement} fold */
 const noticeOf = (fold) => /** @type {HTMLElement} */ (fold.previousElementSibling);
@@ -35,17 +32,24 @@ function openLinkTarget(folds) {
   folds.filter((fold) => fold.dataset.heading === target.id || fold.contains(target)).forEach(open);
 }
 
+/**
+ * @param {string} lesson
+ * @param {HTMLElement[]} folds
+ */
+function openKnown(lesson, folds) {
+  const { right, unfolded } = progressOf(lesson);
+  const known = joinNames(right, unfolded).map((name) => currentName(lesson, name));
+  folds.filter((fold) => known.includes(fold.dataset.follows ?? '')).forEach(open);
+}
+
 /** @param {string} lesson */
 export function connectFolds(lesson) {
   const folds = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('.fold')]);
-  const { right = [], unfolded = [] } = readProgress()[lesson] ?? {};
   for (const fold of folds) {
-    const names = namesOf(fold);
-    if (names.some((name) => right.includes(name) || unfolded.includes(name))) continue;
-
+    const name = fold.dataset.follows ?? '';
     const openForGood = () => {
       open(fold);
-      saveProgress(lesson, (progress) => ({ ...progress, unfolded: [...new Set(progress.unfolded).add(names[0])] }));
+      saveProgress(lesson, (progress) => ({ ...progress, unfolded: joinNames(progress.unfolded, [name]) }));
     };
     const skip = () => {
       openForGood();
@@ -57,8 +61,9 @@ export function connectFolds(lesson) {
     noticeOf(fold).querySelector('button')?.addEventListener('click', skip);
     fold.addEventListener('beforematch', () => (noticeOf(fold).hidden = true));
     // The figure beside the title can ask the same question.
-    document.addEventListener('answered', (event) => answeredName(event) === names[0] && openForGood());
+    document.addEventListener('answered', (event) => answeredName(event) === name && openForGood());
   }
+  followProgress(() => openKnown(lesson, folds));
   openLinkTarget(folds);
   addEventListener('hashchange', () => openLinkTarget(folds));
   document.documentElement.classList.remove('awaits-folds');

@@ -5,12 +5,13 @@
 import { correctAddress } from '../../core/widgets/address.js';
 import { isNewerPreference } from '../../core/widgets/preferences.js';
 import { explainStartErrors } from '../../core/widgets/start-errors.js';
+import { connectAnswers } from './answers.js';
 import { markExercises } from './exercises.js';
 import { connectFigures, hidePictures } from './figures.js';
 import { connectFolds, hideFolds } from './folds.js';
 import { playOpener } from './opener.js';
 import { addPrintButtons } from './print.js';
-import { answeredName, saveProgress } from './progress.js';
+import { saveProgress } from './progress.js';
 import { markAnswers } from './questions.js';
 import { explainTerms } from './terms.js';
 
@@ -20,21 +21,13 @@ import { explainTerms } from './terms.js';
  *
  * @param {string} lesson
  */
-function recordProgress(lesson) {
+function recordEnd(lesson) {
   const end = document.querySelector('nav.end');
   if (!end) return;
   const finish = () => saveProgress(lesson, (progress) => ({ ...progress, isDone: true }));
   const observer = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && finish());
   end.querySelector('a')?.addEventListener('click', finish);
-  document.addEventListener('answered', (event) => {
-    observer.observe(end);
-    const { isRight } = /** @type {CustomEvent<{ isRight: boolean }>} */ (event).detail;
-    const { dataset } = /** @type {HTMLElement} */ (event.target);
-    // exam.js records the answers that it grades.
-    if (!isRight || 'graded' in dataset) return;
-    const name = answeredName(event);
-    saveProgress(lesson, (progress) => ({ ...progress, right: [...new Set([...progress.right, name])] }));
-  });
+  document.addEventListener('answered', () => observer.observe(end));
 }
 
 /** @param {string} sentence */
@@ -56,7 +49,7 @@ document.addEventListener('readystatechange', () => {
   /**
    * `scriptTexts` in tools/lessons/book.mjs has chosen them.
    *
-   * @type {Record<'right' | 'wrong', string> & ReturnType<typeof import('./texts/book.js').bookTexts>}
+   * @type {Record<'right' | 'wrong' | 'unsaved', string> & ReturnType<typeof import('./texts/book.js').bookTexts>}
    */
   const texts = JSON.parse(document.body.dataset.texts ?? '');
   document.addEventListener('DOMContentLoaded', () => connectFigures(texts));
@@ -65,7 +58,9 @@ document.addEventListener('readystatechange', () => {
   markAnswers(texts);
   markExercises(texts.practice);
   addPrintButtons(texts.print);
-  recordProgress(document.body.dataset.page ?? '');
-  connectFolds(document.body.dataset.page ?? '');
+  const lesson = document.body.dataset.page ?? '';
+  recordEnd(lesson);
+  connectAnswers(lesson, texts);
+  connectFolds(lesson);
   explainNewerProgress(texts.newerProgress);
 });

@@ -1,17 +1,29 @@
-// Which lessons the reader has finished, and which questions they have answered correctly. Only this browser knows it.
+// Which lessons the reader has finished, and how they have answered the questions. Only this browser knows it.
 
 import { readPreference, savePreference } from '../../core/widgets/preferences.js';
 import { RENAMED_QUESTIONS } from './renamed-questions.js';
 
 /**
- * `right` names a question or a task by its English words, and an exercise by its kind, level and seed. Only the exam
- * has `wrong`: the questions whose first answer was wrong. `unfolded` names those whose text the reader has opened, by
- * any answer or by skipping. Earlier releases ignore both, so they need no new format.
+ * A question or a task is named by its English words, and an exercise by its kind, level and seed. A name in both lists
+ * counts as right.
  *
- * @typedef {{ isDone: boolean, right: string[], wrong?: string[], unfolded?: string[] }} LessonProgress
+ * @typedef {{ right: string[], wrong?: string[] }} Answers
  */
+/**
+ * `unfolded` names the questions whose text the reader has opened, by any answer or by skipping. Only the exam has
+ * `attempts`: the answers that the reader has set aside, oldest first.
+ *
+ * @typedef {Answers & { isDone: boolean, unfolded?: string[], attempts?: Answers[] }} LessonProgress
+ */
+/** @typedef {Record<string, LessonProgress>} Progress by the name of the lesson */
 
-/** @returns {Record<string, LessonProgress>} by the name of the lesson */
+/** The one lesson that counts only the first answer to each question. */
+export const EXAM = 'exam';
+
+/** @type {LessonProgress} */
+export const NO_PROGRESS = { isDone: false, right: [] };
+
+/** @returns {Progress} */
 export function readProgress() {
   try {
     return JSON.parse(readPreference('lessons') ?? '{}') ?? {};
@@ -20,14 +32,58 @@ export function readProgress() {
   }
 }
 
+/** @param {string} lesson */
+export const progressOf = (lesson) => readProgress()[lesson] ?? NO_PROGRESS;
+
+/**
+ * Pass only what was made from `readProgress` just now, or the answers of another tab may be lost.
+ *
+ * @param {Progress} progress
+ * @returns {boolean} false if the storage is blocked, full or newer
+ */
+export function writeProgress(progress) {
+  const text = JSON.stringify(progress);
+  savePreference('lessons', text);
+  return readPreference('lessons') === text;
+}
+
 /**
  * @param {string} lesson
  * @param {(progress: LessonProgress) => LessonProgress} change
+ * @returns {boolean} whether the browser has stored it
  */
 export function saveProgress(lesson, change) {
   const all = readProgress();
-  all[lesson] = change(all[lesson] ?? { isDone: false, right: [] });
-  savePreference('lessons', JSON.stringify(all));
+  return writeProgress({ ...all, [lesson]: change(all[lesson] ?? NO_PROGRESS) });
+}
+
+/**
+ * Calls `show` now, and whenever another page may have changed the progress.
+ *
+ * @param {() => void} show
+ */
+export function followProgress(show) {
+  show();
+  addEventListener('storage', show);
+  // Back can restore a page as it was left.
+  addEventListener('pageshow', (event) => event.persisted && show());
+}
+
+/**
+ * @param {string[]} [names]
+ * @param {string[]} [more]
+ */
+export const joinNames = (names = [], more = []) => [...new Set([...names, ...more])];
+
+/**
+ * @param {LessonProgress} progress
+ * @param {string} name
+ * @param {boolean} isRight
+ * @returns {LessonProgress}
+ */
+export function withAnswer(progress, name, isRight) {
+  const list = isRight ? 'right' : 'wrong';
+  return { ...progress, [list]: joinNames(progress[list], [name]) };
 }
 
 /**
@@ -54,27 +110,28 @@ export function currentName(lesson, name, renamed = RENAMED_QUESTIONS) {
 }
 
 /**
+ * Whether each answer was right, by today's name of its question.
+ *
+ * @param {string} lesson
+ * @param {Answers} [answers] by default the stored ones
+ * @returns {Map<string, boolean>}
+ */
+export function outcomesOf(lesson, { right, wrong = [] } = progressOf(lesson), renamed = RENAMED_QUESTIONS) {
+  const outcomes = new Map();
+  for (const name of wrong) outcomes.set(currentName(lesson, name, renamed), false);
+  for (const name of right) outcomes.set(currentName(lesson, name, renamed), true);
+  outcomes.delete('');
+  return outcomes;
+}
+
+/**
  * The questions of today's lesson that the reader has answered correctly.
  *
  * @param {string} lesson
  */
-export const rightAnswers = (lesson, renamed = RENAMED_QUESTIONS) => storedNames(lesson, 'right', renamed);
-
-/**
- * The questions of today's exam whose first answer was wrong.
- *
- * @param {string} lesson
- */
-export const wrongAnswers = (lesson) => storedNames(lesson, 'wrong', RENAMED_QUESTIONS);
-
-/**
- * @param {string} lesson
- * @param {'right' | 'wrong'} list
- * @param {typeof RENAMED_QUESTIONS} renamed
- */
-function storedNames(lesson, list, renamed) {
-  const names = readProgress()[lesson]?.[list] ?? [];
-  return new Set(names.map((name) => currentName(lesson, name, renamed)).filter(Boolean));
+export function rightAnswers(lesson, renamed = RENAMED_QUESTIONS) {
+  const outcomes = outcomesOf(lesson, progressOf(lesson), renamed);
+  return new Set([...outcomes.keys()].filter((name) => outcomes.get(name)));
 }
 
 /**
@@ -87,7 +144,8 @@ function storedNames(lesson, list, renamed) {
 export function resultOf(lesson, questions, tasks) {
   const answers = rightAnswers(lesson);
   const solved = tasks.filter((task) => answers.has(task)).length;
-  const right = answers.size - solved;
-  const isDone = Boolean(readProgress()[lesson]?.isDone) || right >= questions;
+  // A file from a later release can name questions that this one doesn't have.
+  const right = Math.min(answers.size - solved, questions);
+  const isDone = Boolean(progressOf(lesson).isDone) || right >= questions;
   return { right, isSolved: solved > 0 && solved === tasks.length, isDone };
 }

@@ -1,7 +1,8 @@
-// The second script of the list of lessons and of the exam: it shows the progress, and grades the exam.
+// The second script of the list of lessons and of the exam: it shows, saves and opens the progress, and grades the exam.
 
 import { showExamResult } from './exam.js';
-import { resultOf } from './progress.js';
+import { addProgressButtons } from './progress-buttons.js';
+import { followProgress, resultOf } from './progress.js';
 import { resultTexts } from './texts/results.js';
 
 // The build makes this script once for each language, with its words inline, so they are there at once.
@@ -23,16 +24,16 @@ function showProgress() {
   }
   const next = items.findIndex((item) => !item.hasAttribute('data-done'));
   const start = document.querySelector('a.start');
-  if (next < 1 || !start) return;
-  start.textContent = texts.continueWith({ number: next + 1 });
-  start.setAttribute('href', items[next].querySelector('a')?.getAttribute('href') ?? '');
+  if (!start) return;
+  const at = Math.max(next, 0);
+  start.textContent = at === 0 ? texts.startWith({ number: 1 }) : texts.continueWith({ number: at + 1 });
+  start.setAttribute('href', items[at].querySelector('a')?.getAttribute('href') ?? '');
 }
 
 // As in learn.js: the reader can answer before DOMContentLoaded, which waits for the script of the figures.
 document.addEventListener('readystatechange', () => {
   if (document.readyState !== 'interactive') return;
-  showExamResult(document.body.dataset.page ?? '', texts);
-  showProgress();
+  showExamResult(texts);
+  followProgress(showProgress);
+  addProgressButtons(texts, showProgress);
 });
-// The browser can show an old state of the list when the reader goes back to it.
-addEventListener('pageshow', (event) => event.persisted && showProgress());

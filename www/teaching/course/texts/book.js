@@ -28,7 +28,7 @@ those of the Raft paper, so that you can read it afterwards. You should know wha
 distributed systems is assumed.`,
   howToRead: `The first lesson takes about {minutes} minutes, and each builds on the one before. Point at or tap a \
 colored name in the text to find that server or entry in the figure; with the keyboard, Tab stops at the first name \
-of a section, and the left and right arrows go to the others. Your progress stays in this browser.`,
+of a section, and the left and right arrows go to the others.`,
   wholeCourse: 'With all tasks and exercises, the course takes an estimated {hours} hours.',
   /** The parts of the course. */
   parts: {
@@ -53,7 +53,6 @@ of a section, and the left and right arrows go to the others. Your progress stay
       about: 'Questions on the whole course, with a result that you can share.',
     },
   },
-  startWith: 'Start with lesson {number}',
   task: 'Task: {goal}',
   terms: 'Terms',
   allTerms: 'All terms and their meanings',
@@ -66,8 +65,12 @@ of a section, and the left and right arrows go to the others. Your progress stay
   /** In the text, for a question of a figure. */
   card: {
     ask: 'Answer in the figure',
+  },
+  /** At a question or an exercise that the reader has answered, and at a task. */
+  marks: {
     right: 'You got it right.',
     wrong: 'Answered, but not quite right.',
+    solved: 'You have solved this task.',
   },
   newerProgress: 'Your progress was saved by a newer version of this app, so this version will not show or change it.',
   breaking: {

@@ -1,0 +1,94 @@
+// The progress as a file, which holds what the browser stores:
+//
+//   { "kind": "raft-playground-progress", "format": 1, "lessons": { "election": { "isDone": true, "right": […] } } }
+//
+// Lessons and questions that this release doesn't know are kept, so a file loses nothing on its way through.
+
+import { decodeText } from '../../core/model/decode-text.js';
+import { FORMATS, isNewer } from '../../core/model/formats.js';
+import { mergeAttempts } from './attempts.js';
+import { EXAM, NO_PROGRESS, joinNames } from './progress.js';
+
+/** @import { Progress } from './progress.js' */
+/** @typedef {'unreadable' | 'empty' | 'other' | 'damaged' | 'newer'} Problem */
+
+const KIND = 'raft-playground-progress';
+/** No browser stores more, so a larger file isn't worth loading. */
+const MAX_BYTES = 10_000_000;
+
+/** @param {Progress} lessons */
+export const progressFileText = (lessons) =>
+  `${JSON.stringify({ kind: KIND, format: FORMATS.progress, lessons }, null, 2)}\n`;
+
+/** @param {unknown} value */
+const isRecord = (value) => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** @param {unknown} value */
+const isNames = (value) => Array.isArray(value) && value.every((name) => typeof name === 'string');
+
+/** @param {any} value */
+function isAnswers(value) {
+  if (!isRecord(value)) return false;
+  const { right, wrong = [] } = value;
+  return isNames(right) && isNames(wrong);
+}
+
+/** @param {any} value */
+function isLesson(value) {
+  if (!isAnswers(value)) return false;
+  const { isDone, unfolded = [], attempts = [] } = value;
+  return typeof isDone === 'boolean' && isNames(unfolded) && Array.isArray(attempts) && attempts.every(isAnswers);
+}
+
+/**
+ * @param {string} text
+ * @returns {Progress | Problem}
+ */
+function parseProgress(text) {
+  if (text.trim() === '') return 'empty';
+  let content;
+  try {
+    content = JSON.parse(text);
+  } catch {
+    const isCutBeforeKind = progressFileText({}).startsWith(text);
+    return isCutBeforeKind || text.includes(KIND) ? 'damaged' : 'other';
+  }
+  if (content?.kind !== KIND) return 'other';
+  const { format, lessons } = content;
+  if (isNewer('progress', format)) return 'newer';
+  return isRecord(lessons) && Object.values(lessons).every(isLesson) ? lessons : 'damaged';
+}
+
+/**
+ * @param {Blob} file
+ * @returns {Promise<Progress | Problem>}
+ */
+export async function readProgressFile(file) {
+  if (file.size > MAX_BYTES) return 'other';
+  const bytes = await file.arrayBuffer().catch(() => undefined);
+  if (!bytes) return 'unreadable';
+  const text = decodeText(bytes);
+  return text === undefined ? 'other' : parseProgress(text);
+}
+
+/**
+ * All that this browser has, and all that the file has.
+ *
+ * @param {Progress} ownLessons
+ * @param {Progress} openedLessons
+ * @param {string[]} examTasks
+ * @returns {Progress}
+ */
+export function mergeProgress(ownLessons, openedLessons, examTasks) {
+  const merged = new Map(Object.entries(ownLessons));
+  for (const [lesson, opened] of Object.entries(openedLessons)) {
+    const own = merged.get(lesson) ?? NO_PROGRESS;
+    const answers =
+      lesson === EXAM
+        ? mergeAttempts(own, opened, examTasks)
+        : { right: joinNames(own.right, opened.right), wrong: joinNames(own.wrong, opened.wrong) };
+    const isDone = own.isDone || opened.isDone;
+    merged.set(lesson, { isDone, ...answers, unfolded: joinNames(own.unfolded, opened.unfolded) });
+  }
+  return Object.fromEntries(merged);
+}
