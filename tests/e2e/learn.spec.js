@@ -215,6 +215,7 @@ test('a lesson marks the answers of both tabs and of an earlier release, also af
     localStorage['raft-playground.lessons'] = '{"who-may-win":{"isDone":false,"right":["question-1"]}}';
   });
   for (const tab of [page, other]) await tab.goto('/learn/who-may-win.html');
+  await expect(page.locator('.fold:not([hidden])')).toHaveAttribute('data-follows', /Will n2 vote for n1/);
   await skipQuestions(page);
   await other.locator('fieldset[data-question]').last().locator('[data-is-right=false]').first().click();
   const exercise = page.locator('.exercise').first();
@@ -225,7 +226,7 @@ test('a lesson marks the answers of both tabs and of an earlier release, also af
   await expect(other.locator('.answered')).toHaveText(marks);
   await page.reload();
   await expect(page.locator('.answered:visible')).toHaveText(marks);
-  await expectAccessible(page, { include: '.question, .exercise' });
+  await expectAccessible(page, { include: '[data-question], .exercise' });
 });
 
 test('a lesson and the exam say once that a full storage keeps no answers', async ({ page }) => {
@@ -245,7 +246,8 @@ test('a lesson and the exam say once that a full storage keeps no answers', asyn
   }
 });
 
-test('saved progress joins that of another browser, and Undo takes it back', { tag: '@firefox' }, async ({ page }) => {
+// Firefox does not report downloads to the test.
+test('saved progress joins that of another browser, and Undo takes it back', async ({ page }) => {
   const answerIn = async (lesson) => {
     await page.goto(`/learn/${lesson}.html`);
     await skipQuestions(page);

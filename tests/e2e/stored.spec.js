@@ -67,8 +67,7 @@ for (const { release, text } of releasedFiles('storage.json')) {
       await store(page, storage);
       await page.goto(`/learn/${lesson}.html`);
       const openFolds = page.locator('.fold:not([hidden])');
-      const readNames = () =>
-        openFolds.evaluateAll((folds) => folds.map(({ dataset }) => dataset.names.split('\n')[0]));
+      const readNames = () => openFolds.evaluateAll((folds) => folds.map(({ dataset }) => dataset.follows));
       await expect.poll(readNames).toEqual(questions.map((name) => currentName(lesson, name)).filter(Boolean));
     });
   }
