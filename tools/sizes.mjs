@@ -25,7 +25,7 @@ const LIMITS = {
   'until any other first action': 927_000,
   'until the last scene on a phone': 197_000,
   'the largest lesson with its figures': 162_000,
-  'the page of stories': 24_600,
+  'the page of stories': 27_300,
   'the package of the page': 783_000,
   'the package of the workers': 2_348_000,
 };

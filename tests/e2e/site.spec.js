@@ -227,6 +227,27 @@ test('a lesson rejects a picture of a newer version and offers a reload, and a u
   await expect(page.locator('.lecture-card')).toContainText('Raft in zehn Minuten');
   await page.goto(`${url}s/election-2.html`);
   await expect(page.locator('.stage-controls')).toContainText('2 of 6');
+  await page.goto(`${url}s/election-2.html?lang=de`);
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de');
+});
+
+test('without a network, a chosen language that was never stored gives way to English', async ({
+  page,
+  pageErrors,
+}) => {
+  pageErrors.allow(/ERR_FAILED.*first-screen-de/);
+  await page.goto(`${url}?story=election&scene=100`);
+  await page.waitForFunction(() => navigator.serviceWorker.controller);
+  isOffline = true;
+
+  await page.goto(`${url}learn/election.html`);
+  await page.getByRole('link', { name: 'Deutsch' }).click();
+  await expect(page).toHaveURL(`${url}learn/election.html?lang=en`);
+  await page.goto(`${url}teach/`);
+  await expect(page).toHaveURL(`${url}teach/?lang=en`);
+  await page.goto(`${url}?story=election`);
+  await expect(page.getByRole('alert')).toContainText('A translation could not be loaded');
+  await expect(page.locator('.sentence')).toContainText('Five servers');
 });
 
 test(

@@ -9,7 +9,6 @@ import { cp, readFile, stat, writeFile } from 'node:fs/promises';
 import { basename, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parse } from 'smol-toml';
-import { useTranslation } from '../../www/core/texts/catalogs.js';
 import { makeBook, prepareBook, scriptFor } from '../lessons/book.mjs';
 import { addPolicy, allowInline } from '../shared/csp.mjs';
 import { CHUNK_NAMES, finishChunks } from './chunks.mjs';
@@ -17,7 +16,7 @@ import { withFirstScreen } from './first-screen.mjs';
 import { findEarlierBuild } from '../site/earlier-builds.mjs';
 import { writeLanguageFiles } from './language-files.mjs';
 import { copyMinimal } from './minimal.mjs';
-import { LANGUAGES, TRANSLATIONS } from '../shared/languages.mjs';
+import { LANGUAGES } from '../shared/languages.mjs';
 import { makeManual } from '../manual/manual.mjs';
 import { writeSearchIndex } from '../search/search-index.mjs';
 import { writeOverviewPages } from '../site/overview-pages.mjs';
@@ -25,7 +24,7 @@ import { OutputDirectory } from '../shared/output-directory.mjs';
 import { drawScenes } from '../shared/picture.mjs';
 import { withPreview } from '../shared/preview-tags.mjs';
 import { loadSimulation, openWasm } from '../shared/simulation.mjs';
-import { siteHeader } from '../shared/site-header.mjs';
+import { headerTranslations, siteHeader } from '../shared/site-header.mjs';
 import { copySourceFiles } from '../shared/source-files.mjs';
 import { writeScenarioUrls } from './scenario-urls.mjs';
 import { isShownOnPhone, writePhoneTexts } from './phone-texts.mjs';
@@ -350,11 +349,6 @@ const ROOM_PAGES = { phone: 'index.html', screen: 'screen.html', steer: 'steer.h
  */
 async function bundleRoom(from, to, options) {
   await writePhoneTexts(from, to);
-  // www/addons/room/steer.js fetches the one in its language.
-  for (const tag of TRANSLATIONS) {
-    await useTranslation(tag);
-    await writeFile(join(to, `header-${tag}.json`), JSON.stringify(siteHeader({ root: '../', tag })));
-  }
   for (const [name, page] of Object.entries(ROOM_PAGES)) {
     const script = join(from, `addons/room/${name}.js`);
     const plugins = [ownStyles, ...(name === 'phone' ? [compileOnly(isShownOnPhone)] : []), ...(options.plugins ?? [])];
@@ -422,7 +416,7 @@ async function bundleTest(from, to, options) {
  * @param {Parameters<typeof siteHeader>[0]} [header] by default that of a page in a folder
  */
 function writePage(path, html, header = { root: '../' }) {
-  const page = html.replace('<!-- site header -->', () => siteHeader(header));
+  const page = html.replace('<!-- site header -->', () => siteHeader(header) + headerTranslations(header));
   return writeFile(path, addPolicy(page, basename(path)));
 }
 

@@ -374,7 +374,10 @@ function glossaryPage(edition, lessons) {
     .map(({ meaning, name, section, english }) => {
       const original = english.toLowerCase() === name.toLowerCase() ? '' : ` <small lang="en">${english}</small>`;
       const link = section ? ` <a href="${section.href}">${texts.lesson({ number: section.lesson.number })}</a>` : '';
-      return `<dt id="${termIds[english]}">${escapeXml(name)}${original}</dt><dd>${escapeXml(meaning)}${link}</dd>`;
+      // A link to the English glossary can lead here, with its anchor.
+      const englishId = idOf(english, english);
+      const alias = englishId === termIds[english] ? '' : `<span id="${englishId}"></span>`;
+      return `<dt id="${termIds[english]}">${alias}${escapeXml(name)}${original}</dt><dd>${escapeXml(meaning)}${link}</dd>`;
     });
   return pageOf(edition, {
     title: texts.terms,

@@ -3,6 +3,7 @@
 // Its first link skips it, so each page needs a `<main id="content">`.
 import { pageTexts } from '../../www/core/texts/page.js';
 import { escapeXml } from '../../www/views/stage/to-svg.js';
+import { TRANSLATIONS } from './languages.mjs';
 
 /** @typedef {'home' | 'learn' | 'stories' | 'teach' | 'lab' | 'break' | 'docs'} Place */
 
@@ -30,13 +31,15 @@ export function placesIn(tag) {
 }
 
 /**
- * @param {object} page
- * @param {string} page.root the way from the page to the root of the site, such as `./` or `../../`
- * @param {string} [page.tag] of its language
- * @param {Place} [page.place] that it belongs to
- * @param {string} [page.content] HTML that follows the name of the site
+ * @typedef {object} Page
+ * @property {string} root the way from the page to the root of the site, such as `./` or `../../`
+ * @property {string} [tag] of its language
+ * @property {Place} [place] that it belongs to
+ * @property {string} [content] HTML that follows the name of the site
  */
-export function siteHeader({ root, tag = 'en', place, content = '' }) {
+
+/** @param {Page} page */
+function headerParts({ root, tag = 'en', place, content = '' }) {
   const { site: words } = pageTexts(tag);
   const { home, ...places } = placesIn(tag);
   const links = Object.entries(places)
@@ -47,10 +50,21 @@ export function siteHeader({ root, tag = 'en', place, content = '' }) {
     .join('');
   const nav = `<nav aria-label="${escapeXml(words.places)}">${links}</nav>`;
   return [
-    `<header class="site-header" lang="${tag}">`,
     `<a class="skip" href="#content">${words.skip}</a>`,
     `<a class="brand" href="${root}${home}" aria-label="Raft Playground">${LOGO}<span>Raft Playground</span></a>${content}`,
     // Without a script, only a second list can be always open on a wide screen and fold on a narrow one.
-    `${nav}<details><summary aria-label="${escapeXml(words.menu)}">${MENU}</summary>${nav}</details></header>`,
+    `${nav}<details><summary aria-label="${escapeXml(words.menu)}">${MENU}</summary>${nav}</details>`,
   ].join('');
 }
+
+/** @param {Page} page */
+export const siteHeader = (page) =>
+  `<header class="site-header" lang="${page.tag ?? 'en'}">${headerParts(page)}</header>`;
+
+/**
+ * For a page that is built only in English. www/core/widgets/translate-header.js shows the one that the reader needs.
+ *
+ * @param {Page} page
+ */
+export const headerTranslations = ({ root, place }) =>
+  TRANSLATIONS.map((tag) => `<template data-header="${tag}">${headerParts({ root, tag, place })}</template>`).join('');

@@ -1,10 +1,13 @@
 // The skeleton of every static page of the site: policy, icon, title and header.
 import { escapeXml } from '../../www/views/stage/to-svg.js';
 import { addPolicy } from './csp.mjs';
-import { siteHeader } from './site-header.mjs';
+import { headerTranslations, siteHeader } from './site-header.mjs';
 
 const ICON =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Cg fill='%231f70ea'%3E%3Ccircle cx='8' cy='3.4' r='2.8'/%3E%3Ccircle cx='3' cy='12' r='2.8'/%3E%3Ccircle cx='13' cy='12' r='2.8'/%3E%3C/g%3E%3C/svg%3E";
+
+/** Their pages are built once for each language, and www/site/pages/page-language.js leads to the right one. */
+const TRANSLATED_PLACES = ['learn', 'stories', 'teach'];
 
 /**
  * Files are named from the root of the site. Every page has site.css and theme.js before its own.
@@ -34,8 +37,9 @@ export function sitePage(page) {
     ...scripts.map((file) => `<script type="module" src="${root}${file}"></script>`),
   ];
   const ofBody = Object.entries({ ...attributes, class: `playground ${attributes?.class ?? ''}`.trim() });
+  const isTranslated = TRANSLATED_PLACES.includes(place ?? '');
   const html = `<!doctype html>
-<html lang="${tag}" class="page">
+<html lang="${tag}" class="page"${isTranslated ? ' data-translated' : ''}>
   <head>
     <meta charset="utf-8" />
     <meta name="viewport" content="width=device-width, initial-scale=1" />
@@ -43,7 +47,7 @@ export function sitePage(page) {
     ${inHead.filter(Boolean).join('\n    ')}
   </head>
   <body ${ofBody.map(([name, value]) => `${name}="${escapeXml(value)}"`).join(' ')}>
-    ${siteHeader({ root, tag, place, content: page.inHeader })}
+    ${siteHeader({ root, tag, place, content: page.inHeader })}${isTranslated ? '' : headerTranslations({ root, place })}
 ${body}
   </body>
 </html>

@@ -70,7 +70,6 @@ export async function planSite() {
     'minimal/(index.html|style.css|main.js|draw.js)',
     `pictures/${story}-${scene}(-asked)?.svg`,
     'room/((index|screen|steer).html|(phone|screen|steer).js|room-(phone|screen|steer).css)',
-    `room/header-${language}.json`,
     `room/stories-${language}/(${story}|${lecture}).json`,
     `s/${story}(-${scene})?.(html|json|png)`,
     `scenarios/(index.json|${story}.toml|bug/${bug}.toml)`,

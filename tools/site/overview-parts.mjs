@@ -121,7 +121,7 @@ export function entrance({ title, figure, text, links }, heading = 'h2') {
 export function footer({ tag, root, words, license, repository }, place, content = '') {
   const { source, or, changelog, theme } = words.footer;
   const languages = LANGUAGES.filter((other) => other !== tag).map((other) => {
-    // The front page would choose the language of the browser again.
+    // The front page has one URL for all languages.
     const href = place === 'home' ? `?lang=${other}` : placesIn(other)[place];
     return `<a href="${root}${href}" lang="${other}" hreflang="${other}">${languageName(other)}</a>`;
   });

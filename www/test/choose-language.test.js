@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { chooseLanguage } from '../core/texts/choose-language.js';
 
 test('a language is chosen by its script, whatever the region', () => {
-  for (const tag of ['zh', 'zh-CN', 'zh-SG', 'zh-Hans', 'zh-hans', 'zh-Hans-HK', 'zh_CN'])
+  for (const tag of ['zh', 'zh-CN', 'zh-SG', 'zh-Hans', 'zh-hans', 'zh-Hans-HK', 'zh_CN', 'zh_Hans_CN'])
     assert.equal(chooseLanguage([tag]), 'zh-Hans', tag);
   assert.equal(chooseLanguage(['DE-ch']), 'de');
   assert.equal(chooseLanguage(['en-GB', 'de']), 'en');

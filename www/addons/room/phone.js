@@ -12,13 +12,13 @@ import { html, nothing, render } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { LANGUAGES } from '#languages';
 import { slideTemplate } from '../../teaching/lecture/slide.js';
-import { chooseLanguage } from '../../core/texts/choose-language.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { languageName } from '../../core/texts/language-name.js';
 import { ENGLISH, loadFormerSentences } from '../../core/texts/languages.js';
 import { phoneTexts } from './texts/phone.js';
 import { roomTexts } from './texts/room.js';
 import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
+import { readerLanguage, rememberLanguage } from '../../core/widgets/reader-language.js';
 import { applyTheme } from '../../core/widgets/theme.js';
 import { Connection, showBanner } from './connection.js';
 import { onSubmit } from './on-submit.js';
@@ -71,6 +71,7 @@ async function useLanguage(tag) {
 
 /** @param {string} tag */
 function switchLanguage(tag) {
+  rememberLanguage(tag);
   parameters.set('lang', tag);
   history.replaceState(null, '', `?${parameters}`);
   return useLanguage(tag);
@@ -252,4 +253,4 @@ function mainTemplate(covering, stage) {
 
 applyTheme(undefined);
 watchLoadErrors();
-useLanguage(chooseLanguage([parameters.get('lang') ?? '', ...navigator.languages]));
+useLanguage(readerLanguage());

@@ -140,9 +140,7 @@ export class Detail {
     const remove = async () => confirm(texts.confirmRemove({ code })) && send('remove');
     const place = serverText(room.placeKind, language.tag) ?? room.place;
     const address = new URL(code, connection.hello?.url).href;
-    // Without a language in the address, the projector chooses the same one from the browser's.
-    const hasChosenLanguage = new URLSearchParams(location.search).has('lang');
-    const query = `?code=${code}${hasChosenLanguage ? `&lang=${language.tag}` : ''}`;
+    const query = `?code=${code}`;
     return html`${this.#heading([code], language.translate(title || name))}
       <p>${states[state]} · ${texts.joined({ count: joined })} · ${place}</p>
       <p class="row">

@@ -6,6 +6,7 @@ import { withCode } from '../../core/widgets/code.js';
 import { listenToDrops } from '../../core/widgets/drop.js';
 import { watchLoadErrors } from '../../core/widgets/load-errors.js';
 import { applyTheme } from '../../core/widgets/theme.js';
+import { translateHeader } from '../../core/widgets/translate-header.js';
 import { Connection } from './connection.js';
 import { onSubmit } from './on-submit.js';
 import { loadPageLanguage } from './page-language.js';
@@ -108,20 +109,9 @@ class StartPage {
   }
 }
 
-/**
- * The page comes with the English header of the site, which stays if this fails.
- *
- * @param {string} tag of a translation
- */
-async function translateHeader(tag) {
-  const response = await fetch(`./header-${tag}.json`).catch(() => undefined);
-  if (!response?.ok) return;
-  /** @type {HTMLElement} */ (document.querySelector('.site-header')).outerHTML = await response.json();
-}
-
 applyTheme(undefined);
 watchLoadErrors();
 loadPageLanguage().then((language) => {
   new StartPage(language);
-  if (language.tag !== 'en') translateHeader(language.tag);
+  translateHeader(language.tag);
 });

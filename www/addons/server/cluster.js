@@ -18,7 +18,9 @@ import { tableTexts } from '../../views/stage/texts/table.js';
 import { fitSentence } from '../../views/story/controls.js';
 import { ENGLISH } from '../../core/texts/languages.js';
 import { isFullScreen, recedeWhenIdle } from '../../core/widgets/projector.js';
+import { readerLanguage } from '../../core/widgets/reader-language.js';
 import { applyTheme } from '../../core/widgets/theme.js';
+import { translateHeader } from '../../core/widgets/translate-header.js';
 import { ABSENT, formatNumber } from './news.js';
 import { firstNews, nextScene } from './cluster-scenes.js';
 import { CausalOrder } from './causal-order.js';
@@ -151,6 +153,7 @@ async function poll() {
 }
 
 applyTheme(undefined);
+translateHeader(readerLanguage());
 recedeWhenIdle(isFullScreen);
 setInterval(advance, TICK_MS);
 poll();

@@ -52,18 +52,28 @@ export function ownScenario(session, scenes) {
   return { text: editScenario(session.wasm, text, WITHOUT_MOMENT), sceneInText: scenes.id };
 }
 
-/** @param {Partial<Moment> & { text: string }} moment */
-export function elementSnippet({ story, scene, text, sceneInText, hasQuestions }) {
+/**
+ * A snippet names a translation, so that it shows what its author saw. An English one follows the page around it.
+ *
+ * @param {Partial<Moment> & { text: string }} moment
+ * @param {string} tag of a language
+ */
+export function elementSnippet({ story, scene, text, sceneInText, hasQuestions }, tag) {
+  const lang = tag === 'en' ? undefined : tag;
   const script = `<script type="module" src="${fileUrl('raft-playground.js')}"></script>`;
   const element = story
-    ? `<raft-playground scenario="${story}" scene="${scene}"></raft-playground>`
-    : inlineElement(text, { scene: sceneInText, hasQuestions });
+    ? `<raft-playground scenario="${story}" scene="${scene}"${lang ? ` lang="${lang}"` : ''}></raft-playground>`
+    : inlineElement(text, { scene: sceneInText, hasQuestions, lang });
   return `${script}\n${element}`;
 }
 
-/** @param {Moment} moment */
-function frameSnippet({ story, scene }) {
-  const url = `${fileUrl('frame.html')}?format=${FORMATS.link}&amp;scenario=${story}&amp;scene=${scene}`;
+/**
+ * @param {Moment} moment
+ * @param {string} tag of a language
+ */
+function frameSnippet({ story, scene }, tag) {
+  const language = tag === 'en' ? '' : `&amp;lang=${tag}`;
+  const url = `${fileUrl('frame.html')}?format=${FORMATS.link}&amp;scenario=${story}&amp;scene=${scene}${language}`;
   return `<iframe src="${url}" title="Raft Playground" width="800" height="450" style="border: 0"></iframe>`;
 }
 
@@ -97,9 +107,9 @@ function listWays(stage, moment, language) {
   const picture = (/** @type {string} */ file) => ({ file, text: markdown(language.translate(sentence, event), file) });
   const root = /** @type {HTMLElement} */ (stage);
   /** @type {Way[]} */
-  const ways = [{ ...words.element, text: elementSnippet(moment) }];
+  const ways = [{ ...words.element, text: elementSnippet(moment, language.tag) }];
   if (moment.story) {
-    ways.push({ ...words.frame, text: frameSnippet(moment) });
+    ways.push({ ...words.frame, text: frameSnippet(moment, language.tag) });
   }
   if (!stage) return ways;
   return [

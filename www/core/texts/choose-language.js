@@ -10,7 +10,7 @@ import { LANGUAGES } from '#languages';
  */
 function writingOf(tag) {
   try {
-    return new Intl.Locale(tag.replace('_', '-')).maximize();
+    return new Intl.Locale(tag.replaceAll('_', '-')).maximize();
   } catch {
     return {};
   }

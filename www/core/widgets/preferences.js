@@ -7,7 +7,10 @@ import { FORMATS, isNewer } from '../model/formats.js';
 
 const PREFIX = 'raft-playground.';
 
-/** @typedef {'theme' | 'text' | 'keys' | 'hint' | 'path' | 'lecture' | 'lecture-drafts' | 'lessons'} Preference */
+/**
+ * @typedef {'theme' | 'language' | 'text' | 'keys' | 'hint' | 'path' | 'lecture' | 'lecture-drafts'
+ *   | 'lessons'} Preference
+ */
 
 /**
  * @param {Preference} name

@@ -4,9 +4,10 @@
 
 import { hasSavedRun } from '../../core/session/saved-run.js';
 import { playRecording } from '../front-page/recording.js';
-import { chooseLanguage } from '../../core/texts/choose-language.js';
 import { correctAddress, resumesRun } from '../../core/widgets/address.js';
+import { keepLanguageInLinks } from '../../core/widgets/language-links.js';
 import { readPreference } from '../../core/widgets/preferences.js';
+import { readerLanguage } from '../../core/widgets/reader-language.js';
 import { listenToSkipLink } from '../../core/widgets/skip-link.js';
 import { explainStartErrors } from '../../core/widgets/start-errors.js';
 import { applyTheme } from '../../core/widgets/theme.js';
@@ -23,7 +24,8 @@ correctAddress();
 listenToSkipLink();
 const root = document.documentElement;
 const query = new URLSearchParams(location.search);
-root.lang = chooseLanguage([query.get('lang') ?? '', ...navigator.languages]);
+root.lang = readerLanguage();
+keepLanguageInLinks();
 translateFirstScreen();
 const theme = query.get('theme');
 applyTheme(theme === 'light' || theme === 'dark' ? theme : undefined);

@@ -1,7 +1,9 @@
 // index.html is English, so that no visitor downloads another's language. The reader of a translation fetches the few
 // parts that show before the modules have loaded; tools/bundle/first-screen.mjs writes them.
 //
-// first-paint.js and main.js each have a copy of this module, so they share only the attribute `data-translating`.
+// first-paint.js and main.js each have a copy of this module, so they share only attributes of the root element.
+
+import { reportMissingTranslation } from '../../core/texts/catalogs.js';
 
 const root = document.documentElement;
 const TRANSLATED = 'first-screen-translated';
@@ -22,7 +24,9 @@ export async function translateFirstScreen() {
       if (english) english.outerHTML = html;
     }
   } catch {
-    // The English works, too.
+    // Without a network, a remembered language may never have been stored. The page must still open, to offer another.
+    root.lang = 'en';
+    root.toggleAttribute('data-untranslated', true);
   }
   root.toggleAttribute('data-translating', false);
   root.dispatchEvent(new Event(TRANSLATED));
@@ -30,4 +34,5 @@ export async function translateFirstScreen() {
 
 export async function waitForFirstScreen() {
   if (root.hasAttribute('data-translating')) await nextEvent(root, TRANSLATED);
+  if (root.hasAttribute('data-untranslated')) reportMissingTranslation();
 }

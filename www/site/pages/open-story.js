@@ -3,6 +3,6 @@
 const link = /** @type {HTMLAnchorElement} */ (document.querySelector('a'));
 const url = new URL(link.href);
 for (const [name, value] of new URLSearchParams(location.search)) {
-  if (['format', 'scene', 'event'].includes(name)) url.searchParams.set(name, value);
+  if (['format', 'scene', 'event', 'lang'].includes(name)) url.searchParams.set(name, value);
 }
 location.replace(url);

@@ -236,8 +236,23 @@ function redirectToStory({ story, scene }, link) {
   const url = new URL(`?view=stage&story=${story}`, scope);
   if (scene) url.searchParams.set('scene', scene);
   for (const [option, value] of new URL(link).searchParams) {
-    if (['format', 'scene', 'event'].includes(option)) url.searchParams.set(option, value);
+    if (['format', 'scene', 'event', 'lang'].includes(option)) url.searchParams.set(option, value);
   }
+  return Response.redirect(url);
+}
+
+/** @param {string} name of a file */
+const translationOf = (name) => downloads.find(({ names }) => names.includes(name))?.language;
+
+/**
+ * Pages lead to the reader's language by themselves, even if it was never stored. The English ones always are.
+ *
+ * @param {string} link to a translated page, whose last folder is its language
+ */
+function redirectToEnglish(link) {
+  const url = new URL(link);
+  url.pathname = url.pathname.replace(/[^/]+\/([^/]*)$/, '$1');
+  url.searchParams.set('lang', 'en');
   return Response.redirect(url);
 }
 
@@ -260,7 +275,10 @@ async function loadLate({ request, clientId }, name, cache) {
   if (request.mode === 'navigate') {
     // No page is open yet that could offer a reload.
     const preview = PREVIEW_PAGE.exec(name)?.groups;
-    return preview ? redirectToStory(preview, request.url) : fetch(request);
+    if (preview) return redirectToStory(preview, request.url);
+    const isTranslatedPage = name.endsWith('.html') && translationOf(name) !== undefined;
+    const isOffline = response.type === 'error';
+    return isOffline && isTranslatedPage ? redirectToEnglish(request.url) : fetch(request);
   }
 
   const hasChanged = response.ok || response.status === 404;
@@ -286,7 +304,7 @@ async function answer(event, name) {
   if (stored) return stored;
 
   const response = await loadLate(event, name, cache);
-  const language = downloads.find(({ names }) => names.includes(name))?.language;
+  const language = translationOf(name);
   if (language) event.waitUntil(storeLanguage(language));
   return response;
 }

@@ -1,6 +1,7 @@
 // One exercise at a time; learn.js checks the answers. The address has its kind, level and number, so a whole class can
 // get the same one.
 
+import { withOptions } from '../../core/widgets/address.js';
 import { copyText } from '../../core/widgets/clipboard.js';
 import { addressOf, exerciseHtml, parseAddress, withoutNeedlessLogs } from './exercise-html.js';
 import { addSheetFields } from './sheet.js';
@@ -25,12 +26,26 @@ const count = Number(place.dataset.count);
 let exercises = Promise.resolve(undefined);
 
 /**
+ * The URL of an exercise of the chosen kind and level.
+ *
+ * @param {number} seed
+ */
+const urlOf = (seed) => new URL(addressOf(kindField.value, Number(levelField.value), seed), location.href);
+
+/**
+ * Without its `lang`, the English page would follow the browser after a reload.
+ *
+ * @param {URL} url
+ */
+const keepLanguage = (url) => withOptions(url, { lang: new URLSearchParams(location.search).get('lang') ?? undefined });
+
+/**
  * Goes to an exercise of the chosen kind and level.
  *
  * @param {number} seed
  */
 function goTo(seed) {
-  history.pushState(null, '', addressOf(kindField.value, Number(levelField.value), seed));
+  history.pushState(null, '', keepLanguage(urlOf(seed)));
   return showExercise();
 }
 
@@ -49,11 +64,11 @@ async function showExercise() {
   const { seed } = wanted;
   kindField.value = wanted.kind;
   levelField.value = String(wanted.level);
-  history.replaceState(null, '', addressOf(kindField.value, Number(levelField.value), seed));
+  history.replaceState(null, '', keepLanguage(urlOf(seed)));
   const address = location.href;
   linkField.value = address;
   for (const link of document.querySelectorAll('a[hreflang]')) {
-    /** @type {HTMLAnchorElement} */ (link).search = location.search;
+    /** @type {HTMLAnchorElement} */ (link).search = urlOf(seed).search;
   }
   find('copied').textContent = '';
 

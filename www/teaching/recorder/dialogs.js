@@ -277,7 +277,7 @@ class ResultDialog {
         </label>
         ${this.#section('link', this.#link, { rows: 1, moreButtons: watchLink })}
         ${this.#section('file', text, { rows: 6, moreButtons: saveButton })}
-        ${this.#section('figure', elementSnippet({ text, hasQuestions }), { rows: 2 })}
+        ${this.#section('figure', elementSnippet({ text, hasQuestions }, this.#tag), { rows: 2 })}
         <section>
           <h3>${words.lecture}</h3>
           <button type="button" @click=${this.#handlers.addToLecture}>${words.addToLecture}</button>

@@ -102,7 +102,7 @@ test('the start page, with a rejected step and the messages of a request', async
     await page.keyboard.press('Enter');
   };
   await open('steer.html');
-  await page.locator(`.site-header[lang="${TAG}"]`).waitFor();
+  await page.locator(`.site-header > nav[lang="${TAG}"]`).waitFor();
   await read('.entrance');
   await enter('#key', server.key);
   await read('.detail');

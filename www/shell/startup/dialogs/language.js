@@ -4,8 +4,9 @@ import { html, render } from 'lit-html';
 import { LANGUAGES } from '#languages';
 import { languageName } from '../../../core/texts/language-name.js';
 import { withMarkup } from '../../../core/texts/with-markup.js';
-import { withOptions } from '../../../core/widgets/address.js';
+import { replaceOptions } from '../../../core/widgets/address.js';
 import { closeDialog, openDialog } from '../../../core/widgets/dialog.js';
+import { rememberLanguage } from '../../../core/widgets/reader-language.js';
 import { helpTexts } from './texts/help.js';
 
 /**
@@ -20,28 +21,25 @@ export function translationNote(tag) {
 }
 
 /**
- * Opens the same place in another language. A reload keeps the run.
- *
- * @param {string} tag
- */
-function switchTo(tag) {
-  history.replaceState(history.state, '', withOptions(location.href, { lang: tag }));
-  location.reload();
-}
-
-/**
  * @param {HTMLElement} host
  * @param {string} current the tag of the page's language
  */
 export function openLanguages(host, current) {
   const body = openDialog(host, helpTexts(current).language, 'language');
+  const choose = (/** @type {string} */ tag) => {
+    rememberLanguage(tag);
+    // The URL wins over the choice, and also works without storage. A reload keeps the run.
+    replaceOptions({ lang: tag });
+    if (tag === current) closeDialog(body);
+    else location.reload();
+  };
   const choice = (/** @type {string} */ tag) =>
     html`<button
       type="button"
       lang=${tag}
       class=${tag === current ? 'primary' : ''}
       aria-current=${tag === current}
-      @click=${() => (tag === current ? closeDialog(body) : switchTo(tag))}
+      @click=${() => choose(tag)}
     >
       ${languageName(tag)}
     </button>`;
