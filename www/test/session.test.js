@@ -208,7 +208,7 @@ test('each way in which an action can end has its own result, and the public met
   assert.deepEqual(await actions.start({}), { status: 'done' });
   assert.deepEqual(await Promise.all(replaced), [{ status: 'cancelled' }, '']);
 
-  const refusal = await actions.open('num_nodes = 99');
+  const refusal = await actions.open({ run: { text: 'num_nodes = 99' } });
   assert.deepEqual(refusal, { status: 'refused', message: await session.open('num_nodes = 99') });
 
   for (const { id } of session.view.nodes) session.apply(`crash ${id}`);

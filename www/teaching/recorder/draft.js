@@ -341,7 +341,8 @@ export class Draft {
       refusal ? [] : { caption: '-', step: scenes[at].step, until },
     );
     const actions = Session.withResults(this.#session);
-    let result = await actions.open(writeStory(this.#session.wasm, '', servers, written));
+    const text = writeStory(this.#session.wasm, '', servers, written);
+    let result = await actions.open({ run: { text } });
     // The lines before the first scene take one travel, too.
     for (let count = 0; count <= written.length && isAccepted(result); count += 1)
       result = await actions.travel('scene');
