@@ -51,5 +51,7 @@ test('a fault of the leader hits the leader of each protocol, and so do its repa
   await press(page, 'u');
   await expect(crashed).toHaveCount(0);
   await press(page, '2', 'x');
-  await expect(page.locator('.column').nth(2).locator('.feedback')).toContainText('No server has the role of n2');
+  await expect(page.locator('.column').nth(2).locator('.feedback')).toContainText(
+    'none of its servers has the role of n2',
+  );
 });

@@ -233,7 +233,7 @@ export async function openScenarioText(page, text) {
 /** A link to the current moment. */
 export async function copyLink(page) {
   const field = (await openShareDialog(page)).locator('[name="link"]');
-  await expect(field).toHaveValue(/#v1\./);
+  await expect(field).toHaveValue(/#v1\.|story=/);
   const link = await field.inputValue();
   await page.keyboard.press('Escape');
   return link;

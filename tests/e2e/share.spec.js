@@ -90,12 +90,13 @@ test(
     if (browserName === 'chromium') {
       const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
       expect(download.suggestedFilename()).toMatch(/\.toml$/);
-      expect(readFileSync(await download.path(), 'utf8')).toBe(text);
+      const [scenario, session] = readFileSync(await download.path(), 'utf8').split('\n# Session: ');
+      expect([scenario, JSON.parse(session).format]).toEqual([text, 2]);
     } else {
       // Firefox does not report downloads to the test.
       await save.click();
     }
-    await expect(dialog).toContainText(/Saved as .*\.toml/);
+    await expect(dialog).toContainText(/Saved as .*\.toml, with all its branches/);
     await page.keyboard.press('Escape');
 
     await expect(dialog).toBeHidden();

@@ -93,6 +93,12 @@ test('a change in the past starts a branch, which can be compared, renamed and d
 
   await button(page, '2 branches').click();
   await dialog.getByRole('button', { name: 'Delete' }).last().click();
+  await expect(dialog.getByRole('button', { name: /^Undo deleting/ })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Escape');
+  await button(page, '2 branches').click();
+  await dialog.getByRole('button', { name: 'Delete' }).last().click();
+  await page.keyboard.press('Escape');
   await expect.poll(async () => (await readTimeline(page)).branches).toBe(1);
 });
 

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { loadLanguage } from '../core/texts/languages.js';
 import { RUN } from '../shell/front-page/run.js';
 import { playOut } from '../teaching/recorder/play-out.js';
-import { openStage, textOf } from './stories.js';
+import { openShared, openStage, textOf } from './stories.js';
 import { CAPTIONS, isTranslated } from './translated.js';
 
 const german = await loadLanguage('de');
@@ -150,7 +150,7 @@ test('a violation ends a burst with its own caption', async () => {
 test('a link that was shared during a burst opens at its moment, and sums up the rest', async () => {
   const stage = await openAtEnd();
   await takeQuickly(stage, writes(25));
-  const shared = await openStage(stage.session.script());
+  const shared = await openShared(stage.session);
   assert.equal(shared.session.view.hash, stage.session.view.hash);
   await shared.move(() => shared.scenes.next());
   assert.equal(shared.scenes.current.sentence, 'All 25 waiting writes are stored and answered.');

@@ -9,7 +9,7 @@ import { wordsBefore } from '../views/story/display.js';
 import { unpackRecording } from '../views/story/recording.js';
 import { loadLanguage } from '../core/texts/languages.js';
 import { shippedScenarios } from './shipped-scenarios.js';
-import { contradictions, openStage, textOf } from './stories.js';
+import { contradictions, openShared, openStage, textOf } from './stories.js';
 import { CAPTIONS, isTranslated } from './translated.js';
 
 const german = await loadLanguage('de');
@@ -120,7 +120,7 @@ test('an action in the middle of a story ends its script, also in a link, and Un
   const { app, session, scenes, source, act, move } = await openStage(textOf('leader_crash'));
   await move(() => scenes.next());
   assert.deepEqual(await act('crash n3'), ['n3 crashes.', 'n1 leads with 2 of 3 servers, which is still a majority.']);
-  const shared = await openStage(session.script());
+  const shared = await openShared(session);
   assert.deepEqual([shared.session.view.hash, shared.session.notice], [session.view.hash, undefined]);
   assert.equal(shared.scenes.current.sentence, scenes.current.sentence);
   app.run('undo');
@@ -181,7 +181,7 @@ test('the stage tells what has happened in the Lab, also on another branch', asy
 test('a counterexample is told in scenes up to its violation, wherever it opens', async () => {
   const first = await openStage(textOf('older_disk').replace(/^(?:say|note|expect) .*\n/gm, ''));
   await first.move(() => first.scenes.goTo(100));
-  const last = await openStage(first.session.script());
+  const last = await openShared(first.session);
   for (const { scenes } of [first, last]) {
     assert.ok(scenes.number >= 6);
     assert.match(scenes.current.sentence, /^A guarantee is broken: .*n1.*term 1/);

@@ -52,7 +52,7 @@ const ANYWHERE = [
   ({ app }) => app.run('redo'),
   ({ app }) => app.run('recover-all'),
   (page, pick) => page.app.switchBranch(pickBranch(page, pick)),
-  (page, pick) => pick([page.app.renameBranch, page.app.deleteBranch]).call(page.app, pickBranch(page, pick), 'Zürich'),
+  (page, pick) => page.session[pick(['renameBranch', 'deleteBranch'])](pickBranch(page, pick), 'Zürich'),
   (page, pick) => page.app.seekTime(pickTime(page, pick)),
 ];
 const next = ({ stage }) => stage.navigation.step(1);

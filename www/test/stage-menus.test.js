@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { headingOf, stageMenuOf } from '../core/session/menus.js';
 import { RUN } from '../shell/front-page/run.js';
-import { openStage, textOf } from './stories.js';
+import { openShared, openStage, textOf } from './stories.js';
 
 const node = (id) => ({ kind: 'node', id });
 const client = (id) => ({ kind: 'client', id });
@@ -66,7 +66,7 @@ for (const isSaved of [false, true]) {
     stage.app.apply('caption', 'start n6');
     await stage.source.whenReady();
     await choose(stage, client('c1'), 'Reconnect');
-    if (isSaved) stage = await openStage(stage.session.script());
+    if (isSaved) stage = await openShared(stage.session);
 
     const state = () => `${stage.session.view.nodes.length}:${disconnected(stage)}`;
     const states = ['6:c2', '6:c1,c2', '5:c1,c2', '5:c1'];

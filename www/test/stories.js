@@ -13,10 +13,10 @@ import { shippedScenarios } from './shipped-scenarios.js';
 export const textOf = (name) => shippedScenarios.find((scenario) => scenario.name === name).text;
 
 /** The stage without its picture: it has the same scenes, and decides as the page does which of them follow. */
-export async function openStage(text) {
+export async function openStage(text, byHand) {
   const session = new Session(wasm, {});
   const app = new App(session, new SessionPlayer(session, false));
-  assert.ok(await app.open('open', text, { isPaused: true }), app.feedback('open'));
+  assert.ok(await app.open('open', text, { isPaused: true, byHand }), app.feedback('open'));
   const scenes = new LiveScenes(app);
   const errors = [];
   const source = new SceneSource({ onRun() {}, onMove() {}, onError: (error) => errors.push(error) });
@@ -46,6 +46,12 @@ export async function openStage(text) {
     return playOn();
   };
   return { app, session, scenes, source, move, act, letTimeRun: () => playOn(scenes.current) };
+}
+
+/** The stage of a link to the moment of a session. */
+export function openShared(session) {
+  const { text, byHand } = session.saveBranch();
+  return openStage(text, byHand);
 }
 
 const NODES = String.raw`((?:n\d+, )*(?:n\d+ and )?n\d+)`;

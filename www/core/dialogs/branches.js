@@ -38,6 +38,7 @@ export function openBranches(host, app) {
     unsubscribe();
     clock.isPlaying ||= wasPlaying;
     app.setFeedback('branches');
+    dialog.finishDeleting();
   });
   const dialog = new BranchesDialog(body, app);
   const unsubscribe = app.subscribe(() => dialog.render());
@@ -51,6 +52,8 @@ class BranchesDialog {
   #texts;
   /** The branch that is being renamed. @type {number | undefined} */
   #renaming;
+  /** The branches that the user has deleted. They stay until the dialog closes, for Undo. @type {Set<number>} */
+  #deleted = new Set();
   /** The result of the last action. */
   #note = '';
   /** The ids of the compared branches. @type {[left?: number, right?: number]} */
@@ -74,8 +77,18 @@ class BranchesDialog {
     });
   }
 
+  finishDeleting() {
+    for (const id of this.#deleted) this.#app.session.deleteBranch(id);
+  }
+
   render() {
-    const branches = this.#app.session.branches();
+    const { session, player } = this.#app;
+    // An action may have changed only a compared cluster.
+    const branches = session.branches().map((branch) => {
+      const beside = player.comparison?.countActionsBeside(branch.id) ?? 0;
+      return { ...branch, manual_steps: branch.manual_steps + beside };
+    });
+    const kept = branches.filter(({ id }) => !this.#deleted.has(id));
     const titles = branchTitles(branches, this.#app.language);
     const longest = Math.max(1, ...branches.map(({ end }) => end));
     render(
@@ -83,7 +96,7 @@ class BranchesDialog {
         <div class="branch-tree">${this.#tree(buildBranchTree(branches), titles, longest)}</div>
         <p class="note" role="status" tabindex="-1">${this.#note}</p>
         <p class="error" role="alert">${withCode(this.#app.feedback('branches'))}</p>
-        ${branches.length > 1 ? this.#comparisonForm(branches, titles) : nothing}`,
+        ${kept.length > 1 ? this.#comparisonForm(kept, titles) : nothing}`,
       this.#body,
     );
   }
@@ -115,6 +128,7 @@ class BranchesDialog {
    */
   #row(branch, title, longest) {
     const { id, current: isShown, fork, end } = branch;
+    if (this.#deleted.has(id)) return this.#deletedRow(id, title);
     const width = (/** @type {number} */ time) => `width: ${((time / longest) * 100).toFixed(1)}%`;
     const showError = isShown ? this.#texts.alreadyShown({ title }) : undefined;
     const deleteError = isShown ? this.#texts.cannotDelete({ title }) : undefined;
@@ -130,15 +144,26 @@ class BranchesDialog {
       <div class="branch-actions" role="group" aria-label=${title}>
         ${this.#button('Show', title, id, showError, () => this.#show(id, title))}
         ${this.#button('Rename', title, id, undefined, () => this.#startRenaming(id))}
-        ${this.#button('Delete', title, id, deleteError, () => this.#delete(id, title))}
+        ${this.#button('Delete', title, id, deleteError, () => this.#delete(id))}
       </div>
+    </div>`;
+  }
+
+  /**
+   * @param {number} id
+   * @param {string} title
+   */
+  #deletedRow(id, title) {
+    return html`<div class="branch">
+      <div class="description"><span class="muted">${this.#texts.deleted({ title })}</span></div>
+      <div class="branch-actions">${this.#button('Undo', title, id, undefined, () => this.#undoDelete(id))}</div>
     </div>`;
   }
 
   /**
    * A button that is not possible now can still have the focus, and then says why.
    *
-   * @param {'Show' | 'Rename' | 'Delete'} kind
+   * @param {'Show' | 'Rename' | 'Delete' | 'Undo'} kind
    * @param {string} title
    * @param {number} id
    * @param {string | undefined} error
@@ -184,10 +209,15 @@ class BranchesDialog {
   }
 
   #stopRenaming() {
-    const button = `[data-action="Rename ${this.#renaming}"]`;
+    const action = `Rename ${this.#renaming}`;
     this.#renaming = undefined;
     this.render();
-    /** @type {HTMLElement | null} */ (this.#body.querySelector(button))?.focus();
+    this.#focus(action);
+  }
+
+  /** @param {string} action of a button */
+  #focus(action) {
+    /** @type {HTMLElement | null} */ (this.#body.querySelector(`[data-action="${action}"]`))?.focus();
   }
 
   /**
@@ -198,15 +228,18 @@ class BranchesDialog {
     if (this.#app.switchBranch(id)) this.#showNote(this.#texts.nowShown({ title }));
   }
 
-  /**
-   * @param {number} id
-   * @param {string} title
-   */
-  #delete(id, title) {
-    if (!this.#app.deleteBranch(id)) return;
-    this.#showNote(this.#texts.deleted({ title }));
-    // The button that had the focus is gone.
-    /** @type {HTMLElement | null} */ (this.#body.querySelector('.note'))?.focus();
+  /** @param {number} id */
+  #delete(id) {
+    this.#deleted.add(id);
+    this.#showNote('');
+    this.#focus(`Undo ${id}`);
+  }
+
+  /** @param {number} id */
+  #undoDelete(id) {
+    this.#deleted.delete(id);
+    this.#showNote('');
+    this.#focus(`Delete ${id}`);
   }
 
   /** @param {string} note */

@@ -626,9 +626,4 @@ export class App {
   renameBranch(id, name) {
     return this.#changeBranches((session) => session.renameBranch(id, name));
   }
-
-  /** @param {number} id */
-  deleteBranch(id) {
-    return this.#changeBranches((session) => session.deleteBranch(id));
-  }
 }

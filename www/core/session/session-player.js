@@ -35,6 +35,7 @@ const linePause = (speed) => Math.min(MAX_LINE_PAUSE, Math.max(MIN_LINE_PAUSE, L
  *   session means for each session. It is asked before any of them changes.
  * @property {(change: (session: Session) => ErrorText, own: Session) => ErrorText} change
  * @property {(action: () => ErrorText) => ErrorText} record
+ * @property {(branch: number) => number} countActionsBeside those in which the first session took no step
  * @property {boolean} canUndo
  * @property {() => ErrorText} undo
  * @property {() => void} follow brings them to the branch and the time of the first session

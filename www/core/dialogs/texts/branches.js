@@ -27,6 +27,10 @@ export const branchTexts = defineMessages('branches', {
       label: 'Delete',
       name: 'Delete {title}',
     },
+    Undo: {
+      label: 'Undo',
+      name: 'Undo deleting {title}',
+    },
   },
   disabledAction: '{name}: {reason}',
   alreadyShown: '“{title}” is already shown.',

@@ -241,6 +241,11 @@ export class Comparison {
 
   // ------------------------------------------------------------------------------------------------ branches
 
+  /** @param {number} branch */
+  countActionsBeside(branch) {
+    return this.#actionsByBranch.get(branch)?.filter(([{ taken }]) => taken.length === 0).length ?? 0;
+  }
+
   get canUndo() {
     return this.#pastActions.length > 0;
   }
