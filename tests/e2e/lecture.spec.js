@@ -399,7 +399,8 @@ test('a lecture can be prepared, and opens from its link', async ({ page, contex
   await expectAccessible(page, { include: 'dialog[open]' });
   await dialog.getByLabel('New lecture').selectOption('in_practice');
   await dialog.getByRole('button', { name: 'Create' }).click();
-  await dialog.getByRole('button', { name: 'Back to “My lecture”' }).click();
+  await dialog.getByText('Other drafts (1)').click();
+  await dialog.getByRole('button', { name: 'My lecture, 1 part', exact: true }).click();
   await expect(remove).toHaveCount(1);
   await context.grantPermissions(['clipboard-read', 'clipboard-write']).catch(() => {});
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
@@ -491,12 +492,7 @@ note = { 6 = "My note." }`;
 
   const dialog = page.getByRole('dialog');
   await chooseInBar(page, 'Prepare a lecture');
-  await dialog.getByRole('button', { name: 'Edit the lecture that is open' }).click();
   await expect(dialog.getByRole('button', { name: /^Remove/ })).toHaveCount(1);
-  await page.keyboard.press('Escape');
-
-  await page.evaluate((text) => localStorage.setItem('raft-playground.lecture', text), old);
-  await chooseInBar(page, 'Prepare a lecture');
   await dialog.getByLabel('Title', { exact: true }).fill('Saved again');
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(card(page)).toContainText('Saved again');

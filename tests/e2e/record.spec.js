@@ -21,12 +21,18 @@ test('a story is recorded, changed, kept, and shared', async ({ page, context })
   await caption.fill(CAPTION);
   await button('Add a question').click();
   await page.getByRole('radio', { name: /^Is x=1 committed now\? Answer: Yes/ }).check();
-  await button('Add').click();
+  // Esc keeps what was typed.
+  await page.getByLabel('In your words').fill('Is x=1 safe now?');
+  await page.keyboard.press('Escape');
+  await expect(cards.last()).toContainText('Is x=1 safe now?');
+  await button('Edit the question').click();
+  await page.getByLabel('In your words').fill('');
+  await button('Change').click();
   await button('Restart').click();
   await expect(caption).toHaveValue(/^n1 restarts and follows n\d\.$/);
   await expect(cards).toHaveCount(4);
 
-  await button('Remove scene 3').click();
+  await button('Remove scene 3').dblclick();
   await expect(cards.last()).toContainText('Cannot be played');
   await expectAccessible(page, { include: '.recorder' });
   await page.keyboard.press('Control+z');

@@ -165,21 +165,20 @@ test('links, lectures and stored values of a newer version are refused', async (
   await expect(page.locator('.stage-message')).toContainText('A newer version of this page wrote this lecture');
 
   const newer = '{"format":2}';
-  const lecture = 'format = 4\n';
   await store(page, {
     'raft-playground.theme': newer,
     'raft-playground.lessons': newer,
-    'raft-playground.lecture': lecture,
+    'raft-playground.draft.lecture.1': newer,
   });
   await openPage(page, '?view=stage');
   await expect(page.locator('.stage-message')).toContainText('Your settings were saved by a newer version');
   await openPage(page, '?show=lecture-editor');
-  await expect(page.getByRole('alert')).toContainText('Your last lecture was stored by a newer version');
+  await expect(page.getByRole('alert')).toContainText('A newer version of this app has stored drafts');
   await page
     .getByRole('button', { name: /^Remove/ })
     .first()
     .click();
-  expect(await readStored(page, 'lecture')).toBe(lecture);
+  expect(await readStored(page, 'draft.lecture.1')).toBe(newer);
 
   await page.goto('/learn/practice.html?format=2&kind=coexist');
   await expect(page.getByRole('alert')).toHaveText([

@@ -36,3 +36,13 @@ export function useStorage(content) {
   Object.defineProperty(globalThis, 'localStorage', { value: storage, configurable: true });
   return storage;
 }
+
+/**
+ * Makes it the storage of the tab.
+ *
+ * @param {ReturnType<typeof fakeStorage>} [storage] that of a new tab by default
+ */
+export function useTab(storage = fakeStorage()) {
+  Object.defineProperty(globalThis, 'sessionStorage', { value: storage, configurable: true });
+  return storage;
+}

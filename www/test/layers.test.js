@@ -17,7 +17,7 @@ const LAYERS = [
   ['views/lab/'],
   ['views/break-it/'],
   ['views/why/', 'views/diagram/'],
-  ['core/dialogs/', 'views/story/'],
+  ['core/dialogs/', 'core/drafts/', 'views/story/'],
   ['core/session/', 'views/stage/', 'core/widgets/', 'core/texts/'],
   ['core/model/'],
 ];

@@ -3,58 +3,65 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { readPreference, savePreference } from '../core/widgets/preferences.js';
-import { Drafts } from '../teaching/lecture/drafts.js';
-import { findUnmarkedQuestion } from '../teaching/lecture/lecture-file.js';
+import { adoptEarlierLectures, checksumOf, findDraftOf, lectureDrafts } from '../teaching/lecture/drafts.js';
+import { findUnmarkedQuestion, writeLecture } from '../teaching/lecture/lecture-file.js';
 import { copyQuestion, exampleQuestion } from '../teaching/lecture/question-editor.js';
-import { useStorage } from './fake-storage.js';
+import { useStorage, useTab } from './fake-storage.js';
 import { wasm } from './packages.js';
 
 const file = (title) => `title = "${title}"\n[[part]]\nslide = "One"\n[[part]]\nslide = "Two"`;
 const blank = (title) => ({ title, subtitle: '', end: '', part: [] });
-const open = () => Drafts.open(file('Example'), wasm);
-const titles = ({ current, previous }) => [current.title, previous?.title];
+const titles = ({ current, others }) =>
+  [current, ...others.map(({ value }) => value)].map(({ lecture }) => lecture.title);
+
+async function openInNewTab() {
+  useTab();
+  const drafts = lectureDrafts();
+  await adoptEarlierLectures(drafts, wasm, 'en');
+  return drafts;
+}
 
 beforeEach(() => void useStorage({ 'raft-playground.lecture': file('Mine') }));
 
-test('a new question has no correct choice, and survives a reload', async () => {
-  const drafts = await open();
-  drafts.edit(() => (drafts.current.part[1].question = [copyQuestion(exampleQuestion('en'))]));
-  assert.deepEqual(findUnmarkedQuestion((await open()).current), { part: 1, question: 0 });
+test('a new question has no correct choice, and is still there on the next visit', async () => {
+  const drafts = await openInNewTab();
+  const { lecture } = drafts.current;
+  lecture.part[1].question = [copyQuestion(exampleQuestion('en'))];
+  drafts.change({ lecture });
+  assert.deepEqual(findUnmarkedQuestion((await openInNewTab()).current.lecture), { part: 1, question: 0 });
 });
 
-test('a lecture without parts and the draft that it replaced both survive a reload', async () => {
-  const drafts = await open();
-  drafts.switchTo(blank('Blank'));
-  drafts.edit(() => (drafts.current.title = 'New'));
-  const reloaded = await open();
-  assert.deepEqual(titles(reloaded), ['New', 'Mine']);
-  assert.equal(reloaded.discardedBy(reloaded.previous), undefined);
-  reloaded.switchTo(reloaded.previous);
-  assert.deepEqual(titles(await open()), ['Mine', 'New']);
-  assert.equal(reloaded.discardedBy(blank('Third')).title, 'New');
+test('a lecture without parts and the draft that it replaced both stay', async () => {
+  const drafts = await openInNewTab();
+  drafts.open({ lecture: blank('Blank') });
+  drafts.change({ lecture: blank('New') });
+  assert.deepEqual(titles(await openInNewTab()), ['New', 'Mine']);
 });
 
-test('a lecture that was never edited does not displace a draft', async () => {
-  (await open()).switchTo(blank('First'));
-  const drafts = await open();
-  assert.equal(drafts.discardedBy(blank('Second')), undefined);
-  drafts.switchTo(blank('Second'));
-  assert.deepEqual(titles(drafts), ['Second', 'Mine']);
+test('a lecture file leads to the draft that it was written from, or that was made of it', async () => {
+  const drafts = await openInNewTab();
+  const written = writeLecture(drafts.current.lecture);
+  drafts.open({ lecture: blank('Blank') });
+  drafts.change({ lecture: blank('Edited'), origin: checksumOf(file('Shipped')) });
+  const found = [written, file('Shipped'), file('Other')].map((text) => findDraftOf(drafts, text)?.lecture.title);
+  assert.deepEqual(found, ['Mine', 'Edited', undefined]);
 });
 
-test('an earlier release can read the lecture and edit it', async () => {
-  (await open()).switchTo(wasm.read_lecture(file('New')));
-  assert.equal(wasm.read_lecture(readPreference('lecture')).title, 'New');
-  savePreference('lecture', file('Edited there'));
-  assert.deepEqual(titles(await open()), ['Edited there', 'Mine']);
+test('an earlier lecture file counts beside the JSON if it was edited later', async () => {
+  const state = { current: blank('Current'), previous: blank('Previous'), text: file('Current') };
+  savePreference('lecture-drafts', JSON.stringify(state));
+  assert.deepEqual(titles(await openInNewTab()), ['Mine', 'Current', 'Previous']);
 });
 
-test('the stored lecture stays if there is no room to set it aside', async (t) => {
-  const drafts = await open();
-  t.mock.method(localStorage, 'setItem').mock.mockImplementationOnce(() => {
-    throw new Error('The storage is full.');
-  });
-  drafts.switchTo(blank('Blank'));
-  assert.ok(drafts.hasFailedToStore);
-  assert.deepEqual(titles(await open()), ['Mine', undefined]);
+test('an earlier lecture opens and stays if there is no room to move it', async () => {
+  localStorage.room = 0;
+  const drafts = await openInNewTab();
+  assert.deepEqual([titles(drafts), drafts.notice], [['Mine'], 'notStored']);
+  assert.equal(readPreference('lecture'), file('Mine'));
+});
+
+test('an earlier lecture that cannot be read stays', async () => {
+  savePreference('lecture', 'format = 4');
+  assert.equal((await openInNewTab()).current, undefined);
+  assert.equal(readPreference('lecture'), 'format = 4');
 });

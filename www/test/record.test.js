@@ -5,11 +5,12 @@ import { test } from 'node:test';
 import { Session } from '../core/session/session.js';
 import { Draft } from '../teaching/recorder/draft.js';
 import { offerActions, offerWrite, writeStep } from '../teaching/recorder/offers.js';
-import { loadStory, otherStories, saveStory } from '../teaching/recorder/storage.js';
+import { storyDrafts } from '../teaching/recorder/storage.js';
 import { MAX_SCENES, newStory } from '../teaching/recorder/story-file.js';
 import { Scenes } from '../views/story/scenes.js';
 import { recorderTexts } from '../teaching/recorder/texts.js';
 import { useTranslation } from '../core/texts/catalogs.js';
+import { fakeStorage, useStorage, useTab } from './fake-storage.js';
 import { wasm } from './packages.js';
 
 await useTranslation('de');
@@ -18,7 +19,9 @@ const newSession = () => new Session(wasm, {});
 
 /** A step that ends in `!` holds time. */
 async function record(steps, servers = 5, tag = 'en') {
-  const draft = new Draft(newSession(), { tag, translate: (text) => text });
+  useStorage();
+  useTab();
+  const draft = new Draft(newSession(), { tag, translate: (text) => text }, storyDrafts());
   await draft.open(newStory(servers));
   for (const step of steps)
     assert.equal(await draft.add({ step: step.replace('!', ''), isHeld: step.endsWith('!') }), undefined, step);
@@ -195,8 +198,8 @@ test('after a scene is removed the later ones play again, and one that cannot is
   assert.equal(await draft.add({ step: 'crash n1' }, true), undefined);
   assert.ok(draft.played.every(({ refusal }) => !refusal));
   await playFile(draft);
-  await draft.undo();
-  await draft.undo();
+  await draft.travel('undo');
+  await draft.travel('undo');
   assert.equal(draft.text, text);
 });
 
@@ -209,7 +212,7 @@ test('an action in an earlier scene replaces the later ones, unless it is refuse
   assert.deepEqual(stepsOf(draft), ['crash n2', 'restart n2']);
   await playFile(draft);
   for (const typed of ['M', 'Mine']) draft.setCaption(typed);
-  await draft.undo();
+  await draft.travel('undo');
   assert.equal(draft.story.scenes[2].caption, undefined);
   await draft.open({ ...newStory(3), scenes: Array(MAX_SCENES).fill({ step: '', isHeld: true }) });
   assert.match(await draft.add({ step: '' }), /at most 50 scenes/);
@@ -310,57 +313,62 @@ test('a caption from an earlier release is outdated only once its scene changes'
 
   await draft.remove(1);
   assert.equal(draft.isOutdated(1), true);
-  await draft.undo();
+  await draft.travel('undo');
   assert.equal(draft.isOutdated(2), false);
 
   for (const [step, isOutdated] of Object.entries({ 'put c1 x 1': false, 'timeout n1': true })) {
     draft.current = 1;
     await draft.add({ step }, true);
     assert.equal(draft.isOutdated(3), isOutdated, step);
-    await draft.undo();
+    await draft.travel('undo');
   }
 });
 
-/** A store, as the functions of storage.js take it. */
-function newStore() {
-  const items = new Map();
-  return () => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, text) => items.set(key, text) });
-}
+test('every change of a story is stored, and can be undone after a reload', async () => {
+  const draft = await record(['crash n1', 'restart n1']);
+  draft.setCaption('Mine.');
+  const { text } = draft;
+  await draft.remove(2);
 
-test('a tab does not destroy the story of another one', () => {
-  const browser = newStore();
-  const [a, b, later] = [1, 2, 3].map(() => [newStore(), browser]);
-  const [two, three, four, twenty] = [2, 3, 4, 20].map((count) => ({
-    ...newStory(5),
-    scenes: Array(count).fill({ step: '' }),
-  }));
-  const lengths = () => [loadStory(later), ...otherStories(loadStory(later), later)].map(({ scenes }) => scenes.length);
-  saveStory(two, newStory(5), a);
-  saveStory(twenty, loadStory(b), b);
-  // A click on a card changes nothing.
-  saveStory(two, two, a);
-  assert.deepEqual(lengths(), [20]);
-  saveStory(three, loadStory(a), a);
-  saveStory(four, three, a);
-  assert.deepEqual(lengths(), [4, 20]);
-  saveStory(otherStories(four, a)[0], four, a);
-  assert.deepEqual(lengths(), [20, 4]);
+  const drafts = storyDrafts();
+  const reloaded = new Draft(newSession(), { tag: 'en', translate: (text) => text }, drafts);
+  await reloaded.open(drafts.current);
+  assert.deepEqual(stepsOf(reloaded), ['crash n1']);
+  await reloaded.travel('undo');
+  assert.deepEqual([reloaded.text, reloaded.current], [text, 2]);
+  await reloaded.travel('redo');
+  assert.deepEqual([stepsOf(reloaded), reloaded.current], [['crash n1'], 1]);
 });
 
-test('a stored story returns, and one of a newer version stays as it is', async () => {
-  let stored = null;
-  const stores = [
-    () => assert.fail('forbidden'),
-    () => ({ getItem: () => stored, setItem: (key, text) => key.endsWith('story') && (stored = text) }),
-  ];
+test('a story stays when another one is started, or opened from a file', async () => {
+  const { text } = await record(['crash n3']);
   const draft = await record(['crash n1']);
-  draft.setCaption('Mine.');
-  assert.ok(saveStory(draft.story, newStory(5), stores));
-  const other = await record([]);
-  await other.open(loadStory(stores));
-  assert.equal(other.text, draft.text);
-  for (stored of ['{', '{"scenes":[7]}', stored.replace('"format":1', '"format":2')])
-    assert.equal(loadStory(stores), undefined);
-  assert.equal(saveStory(draft.story, newStory(5), stores), false);
-  assert.match(stored, /"format":2/);
+  await draft.open(newStory(3));
+  await draft.add({ step: 'crash n2' });
+  assert.ok(await draft.openFile(text));
+  const others = storyDrafts().others.map(({ value }) => value.scenes[1].step);
+  assert.deepEqual(others, ['crash n2', 'crash n1']);
+});
+
+test('all stories of an earlier release become drafts, and each tab continues its own', () => {
+  const story = (title) => JSON.stringify({ ...newStory(5), title, format: 1 });
+  const key = 'raft-playground.story';
+  const storage = useStorage({ [key]: story('A'), [`${key}.earlier`]: `[${story('B')},${story('C')}]` });
+  const titlesInTab = (title) => {
+    useTab(fakeStorage({ [key]: story(title) }));
+    const { current, others } = storyDrafts();
+    return [current, ...others.map(({ value }) => value)].map((each) => each.title).join('');
+  };
+  assert.equal(titlesInTab('A'), 'ABC');
+  assert.equal(titlesInTab('C'), 'CAB');
+  assert.deepEqual([storage.getItem(key), storage.length], [null, 3]);
+});
+
+test('an earlier story that cannot be read stays as it is', () => {
+  for (const text of ['{', '{"scenes":[7]}', JSON.stringify({ ...newStory(5), format: 2 })]) {
+    const storage = useStorage({ 'raft-playground.story': text });
+    useTab();
+    assert.equal(storyDrafts().current, undefined);
+    assert.equal(storage.getItem('raft-playground.story'), text);
+  }
 });

@@ -1,6 +1,7 @@
 // Stored values, lecture files and links of each release keep their meaning, and those of a newer version are refused.
 
 import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { readLessons } from '../../tools/lessons/lesson-files.mjs';
 import { COUNT, KINDS, LEVELS } from '../../tools/lessons/exercises.mjs';
@@ -11,11 +12,11 @@ import { parseOptions } from '../core/session/url-options.js';
 import { parseResult } from '../teaching/course/exam.js';
 import { addressOf, parseAddress } from '../teaching/course/exercise-html.js';
 import { currentName, readProgress, rightAnswers, saveProgress, wrongAnswers } from '../teaching/course/progress.js';
-import { Drafts } from '../teaching/lecture/drafts.js';
+import { adoptEarlierLectures, lectureDrafts } from '../teaching/lecture/drafts.js';
 import { writeLecture } from '../teaching/lecture/lecture-file.js';
 import { PANEL_NAMES } from '../views/lab/panels/index.js';
 import { isNewerPreference, readPreference, savePreference } from '../core/widgets/preferences.js';
-import { useStorage } from './fake-storage.js';
+import { useStorage, useTab } from './fake-storage.js';
 import { wasm } from './packages.js';
 import { releasedFiles } from './released-files.js';
 
@@ -54,12 +55,21 @@ for (const { release, storage, meant } of stored) {
   });
 }
 
-for (const { release, storage, meant } of stored.filter((each) => each.meant.previousDraft)) {
-  test(`${release}: the lecture editor has its current draft, and the unfinished one before it`, async () => {
+for (const { release, storage, meant } of stored.filter((each) => each.meant.lecture)) {
+  test(`${release}: the lecture editor has its current draft, and the unfinished one before it`, async (t) => {
+    t.mock.method(globalThis, 'fetch', async (url) => {
+      const name = url.pathname.split('/').at(-1);
+      return new Response(await readFile(new URL(`../scenarios/${name}`, import.meta.url)));
+    });
     useStorage(storage);
-    const { current, previous } = await Drafts.open('', wasm);
-    assertLecture(writeLecture(current), release);
-    assert.deepEqual(previous, meant.previousDraft);
+    useTab();
+    await adoptEarlierLectures(lectureDrafts(), wasm, 'en');
+
+    useTab();
+    const { current, others } = lectureDrafts();
+    assertLecture(writeLecture(current.lecture), release);
+    if (meant.previousDraft) assert.deepEqual(others[0].value.lecture, meant.previousDraft);
+    assert.deepEqual([readPreference('lecture'), readPreference('lecture-drafts')], [null, null]);
   });
 }
 

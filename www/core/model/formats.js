@@ -3,6 +3,7 @@
 // Raise a number when an older page would misunderstand the new form, and keep reading all earlier forms.
 
 export const FORMATS = {
+  draft: 1,
   link: 1,
   lecture: 1,
   lectureWithSlides: 2,

@@ -311,7 +311,8 @@ export class Views {
       import('../../teaching/lecture/editor.js').then(withTexts),
       loadLateStyles(),
     ]);
-    await openLectureEditor(find('dialogs'), this.#app, { story: text, openFile: this.#lecture && this.#lectureFile });
+    const openLecture = this.#lecture && { file: this.#lectureFile };
+    await openLectureEditor(find('dialogs'), this.#app, { story: text, openLecture });
   }
 
   async #loadQuestions() {

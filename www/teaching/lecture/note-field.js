@@ -1,7 +1,7 @@
 // The field for a speaker note in the dialog "Prepare a lecture". It grows with its text.
 
 import { html } from 'lit-html';
-import { live } from 'lit-html/directives/live.js';
+import { bindText } from './text-field.js';
 
 /**
  * A hidden copy of the text sets the height, because not every browser supports `field-sizing`.
@@ -9,7 +9,7 @@ import { live } from 'lit-html/directives/live.js';
  * @param {Event} event
  */
 function updateHiddenCopy(event) {
-  const field = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
+  const field = /** @type {HTMLTextAreaElement} */ (event.target);
   field.parentElement?.setAttribute('data-text', field.value);
 }
 
@@ -17,20 +17,19 @@ function updateHiddenCopy(event) {
  * @param {object} field
  * @param {string} field.label
  * @param {string} field.text
- * @param {(event: Event) => unknown} field.onChange
+ * @param {import('./text-field.js').Write} field.write
  * @param {string} field.placeholder
  * @param {boolean} [field.isDisabled]
+ * @param {import('./question-editor.js').Change} change
  */
-export function noteField({ label, text, onChange, placeholder, isDisabled = false }) {
-  return html`<div class="note-field" data-text=${live(text)}>
+export function noteField({ label, text, write, placeholder, isDisabled = false }, change) {
+  return html`<div class="note-field" data-text=${text} @input=${updateHiddenCopy} @focusout=${updateHiddenCopy}>
     <textarea
       rows="1"
       aria-label=${label}
       placeholder=${placeholder}
-      .value=${live(text)}
       ?disabled=${isDisabled}
-      @input=${updateHiddenCopy}
-      @change=${onChange}
+      ${bindText(text, write, change)}
     ></textarea>
   </div>`;
 }

@@ -3,21 +3,20 @@
 // A field shows a shipped text in the reader's language. The file keeps the English until the lecturer edits it.
 
 import { html, nothing } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
 import { joinItems, joinSentences } from '../../core/model/punctuation.js';
 import { isUnmarked } from './lecture-file.js';
 import { noteField } from './note-field.js';
 import { questionsTemplate } from './question-editor.js';
 import { isTooLong, slideFields } from './slide-editor.js';
 import { storyQuestionTemplate, storyQuestions } from './story-question-editor.js';
+import { bindText } from './text-field.js';
 import { editorTexts } from './texts/editor.js';
 
 /** @import { Language } from '../../core/texts/languages.js' */
 /** @import { Part } from './lecture-file.js' */
 /** @import { Change, Lesson } from './question-editor.js' */
 /** @typedef {Pick<import('../../core/model/types.js').Outline, 'title' | 'scenes' | 'lines'>} Story */
-
-/** @param {Event} event */
-export const valueOf = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
 
 /**
  * @param {Part} part
@@ -64,15 +63,14 @@ function summaryOf(part, story, tag) {
 export function partDetails(part, story, lessons, change, language) {
   const words = editorTexts(language.tag);
   const title = titleOf(part, story, language);
-  const rename = (/** @type {Event} */ event) => {
-    const typed = valueOf(event).trim();
+  const rename = (/** @type {string} */ typed) => {
     const isOwnTitle = typed !== '' && typed !== language.translate(story.title);
-    return change(() => (part.title = isOwnTitle ? typed : undefined));
+    part.title = isOwnTitle ? typed : undefined;
   };
   const warning = part.question?.some(isUnmarked) ? html`<span class="error">${words.unmarkedInPart}</span>` : nothing;
   return html`<details>
     <summary>${title} <span class="muted">${summaryOf(part, story, language.tag)}</span> ${warning}</summary>
-    <label class="part-title">${words.partTitle} <input .value=${title} @change=${rename} /></label>
+    <label class="part-title">${words.partTitle} <input ${bindText(title, rename, change)} /></label>
     ${part.slide ? slideFields(part.slide, change, language) : scenesTemplate(part, story, change, language)}
     ${questionsTemplate(part, story.scenes, lessons, change, language)}
   </details>`;
@@ -114,32 +112,37 @@ function sceneTemplate(part, { id, sentence, notes }, change, { tag, translate }
       part.skip = isShown ? [...others, number].sort((a, b) => parseInt(`${a}`) - parseInt(`${b}`)) : others;
     });
   /** An empty field, or the original text, restores the scenario's own text. */
-  const write = (/** @type {'say' | 'note'} */ name, /** @type {string} */ original) => (/** @type {Event} */ event) =>
-    change(() => {
-      const others = { ...part[name] };
-      delete others[number];
-      const value = valueOf(event).trim();
-      part[name] = value === '' || value === original ? others : { ...others, [number]: value };
-    });
+  const write =
+    (/** @type {'say' | 'note'} */ name, /** @type {string} */ original) => (/** @type {string} */ typed) => {
+      if (typed === '' || typed === original) delete part[name][number];
+      else part[name][number] = typed;
+    };
   const caption = translate(sentence);
   const note = joinSentences(
     notes.map((each) => translate(each)),
     tag,
   );
   return html`<li class=${isShown ? nothing : 'is-skipped'}>
-    <input type="checkbox" aria-label=${words.show({ sentence: caption })} .checked=${isShown} @change=${toggle} />
+    <input
+      type="checkbox"
+      aria-label=${words.show({ sentence: caption })}
+      .checked=${live(isShown)}
+      @change=${toggle}
+    />
     <input
       aria-label=${words.sentence({ scene: number })}
-      .value=${translate(part.say[number] ?? sentence)}
       ?disabled=${!isShown}
-      @change=${write('say', caption)}
+      ${bindText(translate(part.say[number] ?? sentence), write('say', caption), change)}
     />
-    ${noteField({
-      label: words.noteOfScene({ scene: number }),
-      placeholder: words.note,
-      text: number in part.note ? translate(part.note[number]) : note,
-      onChange: write('note', note),
-      isDisabled: !isShown,
-    })}
+    ${noteField(
+      {
+        label: words.noteOfScene({ scene: number }),
+        placeholder: words.note,
+        text: number in part.note ? translate(part.note[number]) : note,
+        write: write('note', note),
+        isDisabled: !isShown,
+      },
+      change,
+    )}
   </li>`;
 }

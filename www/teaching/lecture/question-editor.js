@@ -5,10 +5,12 @@
 
 import { html, nothing } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import { ignoreRepeatedClicks } from '../../core/drafts/controls.js';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { joinNames } from '../../core/model/punctuation.js';
 import { icon } from '../../core/widgets/icons.js';
 import { MAX_CHOICES, isUnmarked, letterAt } from './lecture-file.js';
+import { bindText } from './text-field.js';
 import { editorTexts } from './texts/editor.js';
 
 /** @import { Language } from '../../core/texts/languages.js' */
@@ -16,9 +18,10 @@ import { editorTexts } from './texts/editor.js';
 /** @typedef {{ text: string, choices: { text: string, isRight: boolean, why: string }[] }} LessonQuestion */
 /** @typedef {{ tag: string, title: string, questions: LessonQuestion[] }} Lesson */
 /**
- * Makes a change to the lecture, and draws it again.
+ * Makes a change to the lecture, saves it, and draws it again. `field` is the one that the user has typed into, and
+ * `result` tells the user what has happened.
  *
- * @typedef {(change: () => unknown) => void} Change
+ * @typedef {(change: () => unknown, about?: { field?: Element, result?: string }) => void} Change
  */
 
 /**
@@ -64,23 +67,18 @@ export const copyQuestion = ({ text, choices }) => ({
 });
 
 /**
- * @param {(value: string) => unknown} write
- * @param {Change} change
- */
-const onChange = (write, change) => (/** @type {Event} */ event) =>
-  change(() => write(/** @type {HTMLInputElement} */ (event.currentTarget).value.trim()));
-
-/**
  * Makes a change that adds or removes controls, and gives the focus to the last field that matches.
  *
  * @param {Change} change
  * @param {() => unknown} edit
  * @param {string} around the fields
  * @param {string} field
+ * @param {string} [result]
  */
-const andFocus = (change, edit, around, field) => (/** @type {Event} */ event) => {
+const andFocus = (change, edit, around, field, result) => (/** @type {Event} */ event) => {
   const group = /** @type {Element} */ (event.currentTarget).closest(around);
-  change(edit);
+  ignoreRepeatedClicks();
+  change(edit, { result });
   const found = /** @type {HTMLElement | undefined} */ ([...(group?.querySelectorAll(field) ?? [])].pop());
   found?.focus();
   if (found instanceof HTMLInputElement) found.select();
@@ -126,19 +124,17 @@ function choiceTemplate(choices, at, change, tag) {
     <input
       class="choice"
       aria-label=${words.choice({ letter })}
-      .value=${live(choice.label)}
-      @change=${onChange((value) => (choice.label = value || choice.label), change)}
+      ${bindText(choice.label, (typed, before) => (choice.label = typed || before), change)}
     />
     <input
       class="choice-reason"
       aria-label=${words.reason({ letter })}
       placeholder=${words.reason({ letter })}
-      .value=${live(choice.reason)}
-      @change=${onChange((value) => (choice.reason = value), change)}
+      ${bindText(choice.reason, (typed) => (choice.reason = typed), change)}
     />
     ${removeButton(
       words.removeChoice({ letter }),
-      andFocus(change, () => choices.splice(at, 1), 'fieldset', '.choice'),
+      andFocus(change, () => choices.splice(at, 1), 'fieldset', '.choice', words.choiceRemoved({ letter })),
       choices.length > 2,
     )}
   </li>`;
@@ -161,18 +157,19 @@ function questionTemplate(questions, at, scenes, change, { tag, translate }) {
   ];
   const rightLetters = choices.flatMap((choice, index) => (choice.is_right ? letterAt(index) : []));
   const addChoice = () => choices.push(copyChoice({ text: words.newChoice, isRight: false, why: '' }));
+  const choosePlace = (/** @type {Event} */ event) =>
+    change(() => (question.scene = /** @type {HTMLSelectElement} */ (event.currentTarget).value));
   return html`<fieldset class="lecture-question">
     <legend>${words.question({ number: at + 1 })}</legend>
     <div class="row">
       <input
         class="question"
         aria-label=${words.question({ number: at + 1 })}
-        .value=${live(question.text)}
-        @change=${onChange((value) => (question.text = value || question.text), change)}
+        ${bindText(question.text, (typed, before) => (question.text = typed || before), change)}
       />
       ${removeButton(
         words.removeQuestion,
-        andFocus(change, () => questions.splice(at, 1), 'details', 'select'),
+        andFocus(change, () => questions.splice(at, 1), 'details', 'select', words.questionRemoved({ number: at + 1 })),
       )}
     </div>
     <ul>
@@ -189,7 +186,7 @@ function questionTemplate(questions, at, scenes, change, { tag, translate }) {
       >
         ${words.addChoice}
       </button>
-      <select aria-label=${words.when} @change=${onChange((value) => (question.scene = value), change)}>
+      <select aria-label=${words.when} @change=${choosePlace}>
         ${places.map(([id, label]) => html`<option value=${id} .selected=${live(id === question.scene)}>${label}</option>`)}
       </select>
     </div>
@@ -205,12 +202,13 @@ function questionTemplate(questions, at, scenes, change, { tag, translate }) {
  */
 export function questionsTemplate(part, scenes, lessons, change, language) {
   const words = editorTexts(language.tag);
-  const questions = (part.question ??= []);
+  const questions = part.question ?? [];
   const offered = [exampleQuestion(language.tag), ...lessons.flatMap((lesson) => lesson.questions)];
   const add = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const chosen = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get('question');
-    andFocus(change, () => questions.push(copyQuestion(offered[Number(chosen)])), 'details', '.question')(event);
+    const append = () => (part.question = [...questions, copyQuestion(offered[Number(chosen)])]);
+    andFocus(change, append, 'details', '.question')(event);
   };
   const group = (/** @type {Lesson} */ { tag, title, questions: own }) =>
     own.length === 0

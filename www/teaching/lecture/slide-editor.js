@@ -5,6 +5,7 @@ import { live } from 'lit-html/directives/live.js';
 import { DIAGRAMS, diagramHtml } from '../diagrams/diagrams.js';
 import { diagramTexts } from '../diagrams/texts.js';
 import { noteField } from './note-field.js';
+import { bindText } from './text-field.js';
 import { editorTexts } from './texts/editor.js';
 
 /** @import { SlideDiagram } from '../../core/model/types.js' */
@@ -13,9 +14,6 @@ import { editorTexts } from './texts/editor.js';
 
 /** As in src/story/lecture/slide.rs. */
 const LIMITS = { lines: 12, characters: 800 };
-
-/** @param {Event} event */
-const typed = (event) => /** @type {HTMLInputElement} */ (event.currentTarget).value;
 
 /**
  * @param {string} tag of a language
@@ -62,7 +60,10 @@ export function isTooLong(text) {
 function diagramField(chosen, onChange, tag) {
   const words = editorTexts(tag);
   const names = /** @type {SlideDiagram[]} */ (Object.keys(DIAGRAMS));
-  const choose = (/** @type {Event} */ event) => onChange(names.find((name) => name === typed(event)));
+  const choose = (/** @type {Event} */ event) => {
+    const { value } = /** @type {HTMLSelectElement} */ (event.currentTarget);
+    onChange(names.find((name) => name === value));
+  };
   const option = (/** @type {SlideDiagram} */ name) =>
     html`<option value=${name} .selected=${live(name === chosen)}>${diagramTexts(tag)[name].title}</option>`;
   return html`<label class="slide-diagram-choice">
@@ -82,22 +83,18 @@ function diagramField(chosen, onChange, tag) {
  */
 export function slideFields(slide, change, { tag, translate }) {
   const words = editorTexts(tag);
-  const changeText = (/** @type {Event} */ event) => change(() => (slide.text = tidyLines(typed(event))));
-  const changeNote = (/** @type {Event} */ event) => change(() => (slide.note = typed(event).trim()));
-  const changeAnswer = (/** @type {Event} */ event) => change(() => (slide.answer = typed(event).trim() || undefined));
+  const writeText = (/** @type {string} */ typed) => (slide.text = tidyLines(typed));
+  const writeNote = (/** @type {string} */ typed) => (slide.note = typed);
+  const writeAnswer = (/** @type {string} */ typed) => (slide.answer = typed || undefined);
+  const answer = translate(slide.answer ?? '');
   return html`<label class="slide-text">
       ${words.slideText}
-      <textarea rows="6" .value=${live(translateLines(slide.text, translate))} @change=${changeText}></textarea>
+      <textarea rows="6" ${bindText(translateLines(slide.text, translate), writeText, change)}></textarea>
     </label>
     <p class="error" aria-live="polite">${isTooLong(slide.text) ? words.slideTooLong(LIMITS) : ''}</p>
     ${diagramField(slide.diagram, (diagram) => change(() => (slide.diagram = diagram)), tag)}
     <p class="muted">${words.note}</p>
-    ${noteField({ label: words.note, placeholder: words.note, text: translate(slide.note), onChange: changeNote })}
+    ${noteField({ label: words.note, placeholder: words.note, text: translate(slide.note), write: writeNote }, change)}
     <p class="muted">${words.slideAnswerHint}</p>
-    ${noteField({
-      label: words.slideAnswer,
-      placeholder: words.slideAnswer,
-      text: translate(slide.answer ?? ''),
-      onChange: changeAnswer,
-    })}`;
+    ${noteField({ label: words.slideAnswer, placeholder: words.slideAnswer, text: answer, write: writeAnswer }, change)}`;
 }

@@ -1,6 +1,7 @@
 // The dialogs of the recorder: what becomes of later scenes, a question, another story, and the result.
 
 import { html, nothing, render } from 'lit-html';
+import { ignoreRepeatedClicks, otherDrafts } from '../../core/drafts/controls.js';
 import { encodeLink } from '../../core/session/share-link.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { elementSnippet } from '../../core/dialogs/embed.js';
@@ -34,17 +35,19 @@ const fieldOf = (body, selector) => /** @type {HTMLInputElement} */ (body.queryS
  * @template T
  * @param {HTMLElement} host
  * @param {string} title
- * @param {(answer: (value: T) => void, body: HTMLElement) => unknown} template
+ * @param {(answer: (value: T) => void, body: HTMLElement, draw: () => void) => unknown} template
  * @returns {Promise<T | undefined>}
  */
 function ask(host, title, template) {
   return new Promise((done) => {
     const body = openDialog(host, title, 'record', () => done(undefined));
     const answer = (/** @type {T} */ value) => {
+      ignoreRepeatedClicks();
       closeDialog(body);
       done(value);
     };
-    render(template(answer, body), body);
+    const draw = () => void render(template(answer, body, draw), body);
+    draw();
     fieldOf(body, ':checked, .primary')?.focus();
   });
 }
@@ -71,10 +74,11 @@ export const askAboutLater = (host, { later }, count) =>
  * @param {HTMLElement} host
  * @param {import('../../core/texts/languages.js').Language} language
  * @param {Awaited<ReturnType<Draft['questions']>>} offers
- * @param {Question} [own] the question that the scene has
+ * @param {Question | undefined} own the question that the scene has
+ * @param {(question: Question) => void} onType gets the user's wording at once, so that closing the dialog keeps it
  * @returns {Promise<{ question?: Question } | undefined>}
  */
-export function askForQuestion(host, { tag, texts }, offers, own) {
+export function askForQuestion(host, { tag, texts }, offers, own, onType) {
   const words = recorderTexts(tag).question;
   let chosen = findOffer(offers, own) ?? offers[0];
   const wording = own && findOffer(offers, own) ? own.text : chosen.text;
@@ -87,11 +91,10 @@ export function askForQuestion(host, { tag, texts }, offers, own) {
       chosen = offer;
       fieldOf(body, '.wording').value = offer.text;
     };
+    const question = () => ({ ...chosen, text: fieldOf(body, '.wording').value.trim() || chosen.text });
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
-      answer({
-        question: { ...chosen, text: fieldOf(body, '.wording').value.trim() || chosen.text },
-      });
+      answer({ question: question() });
     };
     return html`<form @submit=${submit}>
       <fieldset>
@@ -104,7 +107,10 @@ export function askForQuestion(host, { tag, texts }, offers, own) {
             </label>`,
         )}
       </fieldset>
-      <label class="field">${words.wording} <input class="wording" maxlength=${MAX_TEXT} .value=${wording} /></label>
+      <label class="field"
+        >${words.wording}
+        <input class="wording" maxlength=${MAX_TEXT} .value=${wording} @input=${() => onType(question())}
+      /></label>
       <div class="row">
         <button type="submit" class="primary">${own ? words.change : words.add}</button>
         ${own ? html`<button type="button" @click=${() => answer({})}>${words.remove}</button>` : nothing}
@@ -116,12 +122,12 @@ export function askForQuestion(host, { tag, texts }, offers, own) {
 /**
  * @param {HTMLElement} host
  * @param {string} tag of a language
- * @param {Story[]} others that the browser keeps
+ * @param {import('../../core/drafts/drafts.js').Drafts<Story>} drafts
  * @returns {Promise<{ story?: Story, text?: string, error?: string, warning?: string } | undefined>}
  */
-export function askForStory(host, tag, others) {
+export function askForStory(host, tag, drafts) {
   const { another, untitled } = recorderTexts(tag);
-  return ask(host, another.title, (answer, body) => {
+  return ask(host, another.title, (answer, body, draw) => {
     const start = (/** @type {number} */ servers) =>
       html`<button
         type="button"
@@ -130,23 +136,20 @@ export function askForStory(host, tag, others) {
       >
         ${another.servers({ count: servers })}
       </button>`;
-    const resume = (/** @type {Story} */ story) =>
-      html`<div class="row">
-        <button type="button" @click=${() => answer({ story })}>
-          ${another.resume({ title: story.title || untitled, count: story.scenes.length })}
-        </button>
-      </div>`;
+    const nameOf = (/** @type {Story} */ { title, scenes }) =>
+      another.draft({ title: title || untitled, count: scenes.length });
+    const open = (/** @type {Story} */ story) => answer({ story });
     const read = async () => {
       const file = fieldOf(body, 'input').files?.[0];
       if (file) answer(await readScenarioFile(await loadWasm(), file, tag));
     };
     return html`<p>${another.text}</p>
       <div class="row">${SERVER_COUNTS.map(start)}</div>
-      ${others.map(resume)}
       <div class="row">
         <button type="button" @click=${() => fieldOf(body, 'input').click()}>${another.open}</button>
         <input type="file" hidden accept=".toml,.txt,text/plain" aria-label=${another.open} @change=${read} />
-      </div>`;
+      </div>
+      ${otherDrafts(drafts, { nameOf, open, draw, isExpanded: true }, tag)}`;
   });
 }
 
@@ -173,15 +176,13 @@ function listWarnings(draft, tag) {
   return warnings;
 }
 
-/** @typedef {{ onTitle: () => void, addToLecture: () => void }} ResultHandlers */
-
 /** The story as a link, a file, a figure and a part of a lecture. */
 class ResultDialog {
   #body;
   #tag;
   #words;
   #draft;
-  #handlers;
+  #addToLecture;
   #warnings;
   /** The title when the dialog opened. The current one is cleaned, and would overwrite what is being typed. */
   #firstTitle;
@@ -195,14 +196,14 @@ class ResultDialog {
    * @param {HTMLElement} body
    * @param {string} tag of a language
    * @param {Draft} draft
-   * @param {ResultHandlers} handlers
+   * @param {() => void} addToLecture
    */
-  constructor(body, tag, draft, handlers) {
+  constructor(body, tag, draft, addToLecture) {
     this.#body = body;
     this.#tag = tag;
     this.#words = recorderTexts(tag).result;
     this.#draft = draft;
-    this.#handlers = handlers;
+    this.#addToLecture = addToLecture;
     this.#warnings = listWarnings(draft, tag);
     this.#firstTitle = draft.title;
     this.#pageUrl.searchParams.set('view', 'stage');
@@ -227,7 +228,6 @@ class ResultDialog {
 
   #rename() {
     this.#draft.setTitle(fieldOf(this.#body, '.story-title').value);
-    this.#handlers.onTitle();
     this.update();
   }
 
@@ -280,7 +280,7 @@ class ResultDialog {
         ${this.#section('figure', elementSnippet({ text, hasQuestions }), { rows: 2 })}
         <section>
           <h3>${words.lecture}</h3>
-          <button type="button" @click=${this.#handlers.addToLecture}>${words.addToLecture}</button>
+          <button type="button" @click=${this.#addToLecture}>${words.addToLecture}</button>
         </section>`,
       this.#body,
     );
@@ -293,10 +293,10 @@ class ResultDialog {
  * @param {HTMLElement} host
  * @param {string} tag of a language
  * @param {Draft} draft
- * @param {ResultHandlers} handlers
+ * @param {() => void} addToLecture
  */
-export async function showResult(host, tag, draft, handlers) {
+export async function showResult(host, tag, draft, addToLecture) {
   const body = openDialog(host, recorderTexts(tag).result.title, 'record');
-  await new ResultDialog(body, tag, draft, handlers).update();
+  await new ResultDialog(body, tag, draft, addToLecture).update();
   fieldOf(body, '.primary').focus();
 }

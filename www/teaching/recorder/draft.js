@@ -1,5 +1,4 @@
-// The story that is being recorded: its scenes as the user has made them, what happens in each, and undo. It knows no
-// DOM.
+// The story that is being recorded: its scenes as the user has made them, and what happens in each. It knows no DOM.
 //
 // A change makes a new story, which is played again from the first scene that differs. A scene whose step is refused
 // then stays in the story, and the others play without it.
@@ -42,10 +41,7 @@ export class Draft {
   #session;
   #language;
   #words;
-  /** @type {{ story: Story, current: number }[]} */
-  #history = [];
-  /** What the last change has typed into, so that undo takes back a whole text. */
-  #field = '';
+  #drafts;
   /** The session is at the end of this scene. @type {Played | undefined} */
   #reached;
   story = newStory(5);
@@ -59,8 +55,10 @@ export class Draft {
    *
    * @param {Session} session its own
    * @param {Pick<import('../../core/texts/languages.js').Language, 'tag' | 'translate'>} language
+   * @param {import('../../core/drafts/drafts.js').Drafts<Story>} drafts saves every change, and has the undo history
    */
-  constructor(session, language) {
+  constructor(session, language, drafts) {
+    this.#drafts = drafts;
     this.#session = session;
     this.#language = language;
     this.#words = recorderTexts(language.tag);
@@ -162,8 +160,8 @@ export class Draft {
    *
    * @param {Story} story
    */
-  open(story) {
-    return this.#change(story, story.scenes.length - 1);
+  async open(story) {
+    this.#switchTo(story, await this.#play(story));
   }
 
   /**
@@ -192,7 +190,7 @@ export class Draft {
       return { ...scene, caption, question: offer && question && { ...question, entry: offer.entry } };
     });
     if (withWords.some(({ question }, at) => !question && scenes[at].question)) return false;
-    this.#keep({ ...story, scenes: withWords }, played, played.length - 1);
+    this.#switchTo({ ...story, scenes: withWords }, played);
     return true;
   }
 
@@ -219,9 +217,10 @@ export class Draft {
   }
 
   /** @param {number} at not the first scene */
-  remove(at) {
+  async remove(at) {
     const scenes = this.#scenesWithFacts.filter((_, index) => index !== at);
-    return this.#change({ ...this.story, scenes }, Math.min(at, scenes.length - 1));
+    const story = { ...this.story, scenes };
+    this.#keep(story, await this.#play(story), Math.min(at, scenes.length - 1));
   }
 
   /** @param {string} text if it is empty, the prewritten caption returns */
@@ -229,15 +228,17 @@ export class Draft {
     this.#edit({ caption: ownCaption(cleanText(text), this.played[this.current]) }, `caption ${this.current}`);
   }
 
-  /** @param {Question | undefined} question */
-  setQuestion(question) {
+  /**
+   * @param {Question | undefined} question
+   * @param {{ isTyped?: boolean }} [how] Undo takes back typing as a whole
+   */
+  setQuestion(question, { isTyped = false } = {}) {
     // In an `ask` line, a quotation mark before a space could end the question.
     const text = cleanText(question?.text ?? '')
       .replace(/"([^"]*)"/g, '“$1”')
       .replaceAll('"', '”');
-    this.#edit({
-      question: question && text ? { text, condition: question.condition, entry: question.entry } : undefined,
-    });
+    const cleaned = question && text ? { text, condition: question.condition, entry: question.entry } : undefined;
+    this.#edit({ question: cleaned }, isTyped ? `question ${this.current}` : undefined);
   }
 
   /** @param {string} text */
@@ -245,17 +246,16 @@ export class Draft {
     this.#keep({ ...this.story, title: cleanText(text) }, this.played, this.current, 'title');
   }
 
-  get canUndo() {
-    return this.#history.length > 0;
-  }
-
-  async undo() {
-    const last = this.#history.at(-1);
-    if (!last) return;
-    this.played = await this.#play(last.story);
-    this.#history.pop();
-    ({ story: this.story, current: this.current } = last);
-    this.#field = '';
+  /**
+   * Undoes or redoes a change, and goes to the scene that it concerns.
+   *
+   * @param {'undo' | 'redo'} direction
+   */
+  async travel(direction) {
+    this.#drafts[direction]();
+    const story = this.#drafts.current ?? this.story;
+    const current = findChangedScene(this.story.scenes, story.scenes) ?? this.current;
+    Object.assign(this, { played: await this.#play(story), story, current });
   }
 
   /**
@@ -269,22 +269,22 @@ export class Draft {
 
   /**
    * @param {Story} story
-   * @param {number} current
+   * @param {Played[]} played
    */
-  async #change(story, current) {
-    this.#keep(story, await this.#play(story), current);
+  #switchTo(story, played) {
+    this.#drafts.open(story);
+    Object.assign(this, { story, played, current: played.length - 1 });
   }
 
   /**
    * @param {Story} story
    * @param {Played[]} played
    * @param {number} current
+   * @param {string} [field] that the user has typed into
    */
-  #keep(story, played, current, field = '') {
-    if (this.played.length > 0 && !(field && field === this.#field))
-      this.#history.push({ story: this.story, current: this.current });
+  #keep(story, played, current, field) {
+    this.#drafts.change(story, field);
     Object.assign(this, { story, played, current });
-    this.#field = field;
   }
 
   // ------------------------------------------------------------------------------------------------ questions
@@ -411,6 +411,18 @@ export class Draft {
     // In the file, `at` also plays whatever else is due at this instant.
     await session.seekTime(session.view.now);
   }
+}
+
+/**
+ * The index in `after` of the first scene that differs. If scenes are gone, it is that of the scene before them.
+ *
+ * @param {DraftScene[]} before
+ * @param {DraftScene[]} after
+ */
+function findChangedScene(before, after) {
+  const first = after.findIndex((scene, at) => JSON.stringify(scene) !== JSON.stringify(before[at]));
+  if (after.length >= before.length) return first < 0 ? undefined : first;
+  return first < 0 ? after.length - 1 : Math.max(0, first - 1);
 }
 
 /**

@@ -4,6 +4,13 @@
 // when it closes.
 
 import { html, nothing, render } from 'lit-html';
+import {
+  directionOfKey,
+  historyButtons,
+  ignoreRepeatedClicks,
+  storageNotice,
+  watchOtherTabs,
+} from '../../core/drafts/controls.js';
 import { headingOf } from '../../core/session/menus.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
@@ -23,13 +30,21 @@ import { sceneCards } from './cards.js';
 import { askAboutLater, askForQuestion, askForStory, showResult } from './dialogs.js';
 import { Draft } from './draft.js';
 import { offerActions, offerWrite, writeStep } from './offers.js';
-import { loadStory, otherStories, saveStory } from './storage.js';
+import { storyDrafts } from './storage.js';
 import { MAX_TEXT, newStory } from './story-file.js';
 
 /** @typedef {import('../../views/stage/stage.js').Thing} Thing */
 /** @typedef {import('../../core/model/types.js').View} View */
+/** @typedef {import('./story-file.js').Question} Question */
 
 const SERVERS = 5;
+
+/**
+ * They outlive the recorder, so that closing it loses nothing even without storage.
+ *
+ * @type {ReturnType<typeof storyDrafts> | undefined}
+ */
+let pageDrafts;
 
 class Recorder {
   #root;
@@ -43,8 +58,7 @@ class Recorder {
   #work = Promise.resolve();
   /** The scene that the figure shows. @type {import('./draft.js').Played | undefined} */
   #shown;
-  /** The story as this tab has loaded or saved it last. */
-  #stored = loadStory() ?? newStory(SERVERS);
+  #drafts = (pageDrafts ??= storyDrafts());
   /** An error or a hint, until the next action. */
   #message = '';
   /** Whether an action ends its scene at once, without its consequences. */
@@ -63,7 +77,7 @@ class Recorder {
     this.#language = language;
     this.#addToLecture = addToLecture;
     this.#words = recorderTexts(language.tag);
-    this.#draft = new Draft(session, language);
+    this.#draft = new Draft(session, language, this.#drafts);
     this.#render();
     /** @type {import('../../views/stage/stage.js').StageHandlers} */
     const handlers = {
@@ -74,11 +88,12 @@ class Recorder {
     };
     this.#motion = new ScenePlayer(this.#find('.stage'), handlers, signal, { language, onChange() {}, onRest() {} });
     root.addEventListener('keydown', (event) => this.#handleKey(event));
+    watchOtherTabs(root, () => this.#render());
   }
 
   async start() {
     await this.#do(async () => {
-      await this.#draft.open(this.#stored);
+      await this.#draft.open(this.#drafts.current ?? newStory(SERVERS));
       this.#show({ isFinished: true });
       return this.#draft.played.length > 1 ? this.#words.resumed : this.#words.hint;
     });
@@ -106,16 +121,9 @@ class Recorder {
         this.#message = errorMessage(error);
       }
       if (this.#draft.played[this.#draft.current] !== this.#shown) this.#show({ isFinished: false });
-      this.#save();
+      this.#render();
     };
     return (this.#work = this.#work.then(run));
-  }
-
-  #save() {
-    const { story } = this.#draft;
-    if (this.#shown && saveStory(story, this.#stored)) this.#stored = story;
-    else if (this.#shown) this.#message ||= this.#words.notStored;
-    this.#render();
   }
 
   /**
@@ -193,6 +201,7 @@ class Recorder {
 
   /** @param {number} at */
   async #remove(at) {
+    ignoreRepeatedClicks();
     const { step } = this.#draft.story.scenes[at];
     await this.#do(async () => {
       if (this.#draft.story.scenes[at]?.step !== step) return undefined;
@@ -203,9 +212,10 @@ class Recorder {
     this.#find('[aria-current="true"]').focus();
   }
 
-  #undo() {
+  /** @param {'undo' | 'redo'} direction */
+  #travel(direction) {
     return this.#do(async () => {
-      await this.#draft.undo();
+      await this.#draft.travel(direction);
       this.#show({ isFinished: true });
     });
   }
@@ -215,15 +225,15 @@ class Recorder {
       const draft = this.#draft;
       const own = draft.story.scenes[draft.current].question;
       this.#motion.finish();
-      const answer = await askForQuestion(this.#root, this.#language, await draft.questions(), own);
+      const onType = (/** @type {Question} */ question) => draft.setQuestion(question, { isTyped: true });
+      const answer = await askForQuestion(this.#root, this.#language, await draft.questions(), own, onType);
       if (answer) draft.setQuestion(answer.question);
     });
   }
 
   #startAnother() {
     return this.#do(async () => {
-      const others = otherStories(this.#draft.story);
-      const { story, text, error, warning } = (await askForStory(this.#root, this.#language.tag, others)) ?? {};
+      const { story, text, error, warning } = (await askForStory(this.#root, this.#language.tag, this.#drafts)) ?? {};
       if (story) await this.#draft.open(story);
       if (text === undefined) return error;
       const isOpen = await this.#draft.openFile(text);
@@ -232,8 +242,8 @@ class Recorder {
   }
 
   #finish() {
-    const handlers = { onTitle: () => this.#save(), addToLecture: () => this.#addToLecture(this.#draft.text) };
-    return this.#do(() => showResult(this.#root, this.#language.tag, this.#draft, handlers));
+    const addToLecture = () => this.#addToLecture(this.#draft.text);
+    return this.#do(() => showResult(this.#root, this.#language.tag, this.#draft, addToLecture));
   }
 
   /** @param {KeyboardEvent} event */
@@ -241,12 +251,13 @@ class Recorder {
     const { key, target } = event;
     if (!(target instanceof Element) || target.closest('dialog') !== this.#root || event.isComposing) return;
     const step = { ArrowLeft: -1, PageUp: -1, ArrowRight: 1, PageDown: 1 }[key];
+    const direction = directionOfKey(event);
     if (focusContextOf(target).isText) {
       // Esc would close the recorder, and Enter would begin a second line.
       if (key !== 'Escape' && !(key === 'Enter' && target.matches('textarea'))) return;
       this.#find('.write').focus();
     } else if (key === 'Escape') this.#root.close();
-    else if (key === 'z' && (event.ctrlKey || event.metaKey)) this.#undo();
+    else if (direction) this.#travel(direction);
     else if (step && !event.altKey && !event.metaKey) this.#goTo((current) => current + step);
     else return;
     event.preventDefault();
@@ -276,7 +287,7 @@ class Recorder {
     const type = () => {
       draft.setCaption(this.#find('.record-caption').value);
       this.#message = '';
-      this.#save();
+      this.#render();
     };
     const caption = scene ? draft.captionOf(draft.current) : '';
     const problem = scene?.refusal
@@ -291,6 +302,7 @@ class Recorder {
           <button type="button" title=${words.close} aria-label=${words.close} @click=${() => this.#root.close()}>
             ${icon('close')}
           </button>
+          ${storageNotice(this.#drafts, this.#language.tag)}
         </div>
         <div class="record-figure">
           <textarea
@@ -353,7 +365,7 @@ class Recorder {
       </form>
       <div class="bar-tools">
         ${button(hasQuestion ? words.question.edit : words.question.button, () => this.#editQuestion())}
-        ${button(html`${icon('undo')} ${words.undo}`, () => this.#undo(), { isPossible: draft.canUndo })}
+        ${historyButtons(this.#drafts, (direction) => this.#travel(direction), this.#language.tag)}
       </div>`;
   }
 }

@@ -1,29 +1,21 @@
-// Keeps the story that is being recorded: for a reload of this tab, and for the next visit. A story replaces only the
-// one that it continues; what another tab has recorded meanwhile moves to a list, which the dialog “New” offers.
+// The drafts of the recorder.
 
-import { FORMATS, isNewer } from '../../core/model/formats.js';
+import { Drafts } from '../../core/drafts/drafts.js';
+import { isNewer } from '../../core/model/formats.js';
 import { MAX_SCENES, SERVER_COUNTS } from './story-file.js';
 
 /** @typedef {import('./story-file.js').Story} Story */
 
-const KEY = 'raft-playground.story';
-const EARLIER = `${KEY}.earlier`;
-const MAX_EARLIER = 9;
-/** The tab comes first, because another one may record another story. */
-const STORES = [() => sessionStorage, () => localStorage];
-
 /**
- * @param {() => Storage} store
- * @returns {any}
+ * Where releases up to 0.2.0 kept the story of the tab, the last story of any tab, and a list of further ones.
+ *
+ * @type {[storage: () => Storage, key: string][]}
  */
-function read(store, key = KEY) {
-  try {
-    return JSON.parse(store().getItem(key) ?? '');
-  } catch {
-    // The storage is forbidden, or has no story.
-    return undefined;
-  }
-}
+const EARLIER_PLACES = [
+  [() => sessionStorage, 'raft-playground.story'],
+  [() => localStorage, 'raft-playground.story'],
+  [() => localStorage, 'raft-playground.story.earlier'],
+];
 
 /** @param {any} story */
 const isStory = (story) =>
@@ -34,55 +26,31 @@ const isStory = (story) =>
   story.scenes.length <= MAX_SCENES &&
   story.scenes.every((/** @type {any} */ scene) => typeof scene?.step === 'string');
 
-/** @returns {Story | undefined} */
-export const loadStory = (stores = STORES) => stores.map((store) => read(store)).find(isStory);
-
-/** @param {Story} story */
-const serialize = (story) => JSON.stringify({ ...story, format: FORMATS.story });
-
 /**
- * Newest first.
- *
- * @param {() => Storage} store
- * @returns {Story[]}
+ * @param {() => Storage} storage
+ * @param {string} key
+ * @returns {Story[] | undefined} undefined unless all of them can be read
  */
-const listStories = (store) => [read(store), read(store, EARLIER)].flat().filter(isStory);
+function readEarlier(storage, key) {
+  try {
+    const stories = [JSON.parse(storage().getItem(key) ?? '')].flat();
+    return stories.every(isStory) ? stories : undefined;
+  } catch {
+    // The storage is forbidden, or has no story.
+    return undefined;
+  }
+}
 
-/**
- * The stories that the browser keeps beside this one.
- *
- * @param {Story} story
- */
-export const otherStories = (story, stores = STORES) =>
-  listStories(stores[1]).filter((other) => other.scenes.length > 1 && serialize(other) !== serialize(story));
-
-/**
- * A story of a newer version stays.
- *
- * @param {Story} story
- * @param {Story} before what this tab has loaded or saved last
- * @returns {boolean} whether a reload will find it
- */
-export function saveStory(story, before, stores = STORES) {
-  if (story === before) return true;
-  const [text, old] = [story, before].map(serialize);
-  const keepOthers = (/** @type {() => Storage} */ store) => {
-    const others = otherStories(story, stores).map(serialize);
-    // If the user returns to a stored story, the one that they leave stays, too.
-    const isReturn = listStories(store).map(serialize).includes(text) && text !== old && before.scenes.length > 1;
-    const kept = new Set([...(isReturn ? [old] : []), ...others.filter((other) => other !== old)]);
-    store().setItem(EARLIER, `[${[...kept].slice(0, MAX_EARLIER)}]`);
-  };
-  const save = (/** @type {() => Storage} */ store) => {
-    try {
-      if (isNewer('story', read(store)?.format)) return false;
-      if (store === stores[1]) keepOthers(store);
-      store().setItem(KEY, text);
-      return true;
-    } catch {
-      // The storage is forbidden or full.
-      return false;
-    }
-  };
-  return stores.map(save).includes(true);
+/** Also moves the stories of earlier releases to the drafts. */
+export function storyDrafts() {
+  /** @type {Drafts<Story>} */
+  const drafts = new Drafts('story', isStory);
+  const places = EARLIER_PLACES.filter((place) => readEarlier(...place));
+  const stories = places.flatMap((place) => readEarlier(...place) ?? []);
+  const [ofThisTab] = readEarlier(...EARLIER_PLACES[0]) ?? [];
+  if (drafts.adopt(stories)) {
+    if (ofThisTab) drafts.open(ofThisTab);
+    for (const [storage, key] of places) storage().removeItem(key);
+  }
+  return drafts;
 }

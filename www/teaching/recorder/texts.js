@@ -7,7 +7,6 @@ export const recorderTexts = defineMessages('recorder', {
   done: 'Done',
   close: 'Close the recorder; the story is kept',
   scenes: 'Scenes',
-  undo: 'Undo',
   /** A switch that stops the time of the simulation. */
   hold: 'Hold time',
   holdHint: 'While time is held, a scene ends right after its action. “Wait” plays what follows.',
@@ -15,7 +14,6 @@ export const recorderTexts = defineMessages('recorder', {
   resumed: 'This is the story that you recorded last. “New” starts another one.',
   value: 'Key and value to write',
   wrongValue: 'Type a key and a value of up to eight letters or digits each, such as x=7.',
-  notStored: 'This browser cannot store the story. Choose “Done” and save it before you leave.',
   untitled: 'My story',
   /** The label of the first scene. */
   start: 'Start',
@@ -122,9 +120,10 @@ export const recorderTexts = defineMessages('recorder', {
   another: {
     button: 'New',
     title: 'Another story',
-    text: 'It takes the place of this one. “Undo” brings this one back while the recorder stays open.',
+    text: 'What you have recorded stays among your drafts.',
     servers: '{count} servers',
-    resume: 'Continue “{title}”, {count} scenes',
+    /** A story in the list of drafts. */
+    draft: '{title}, {count, plural, one {# scene} other {# scenes}}',
     open: 'Continue a recorded file…',
     notRecorded:
       'The recorder can only continue files whose settings and steps it wrote itself. Edit this file in a text editor.',

@@ -1,6 +1,9 @@
 // The dialog "Type logs": a line per server, from which a paused run starts or to which a story leads.
 
 import { html, nothing, render } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import { historyButtons, otherDrafts, storageNotice, watchOtherTabs } from '../../../core/drafts/controls.js';
+import { Drafts } from '../../../core/drafts/drafts.js';
 import { errorMessage } from '../../../core/model/errors.js';
 import { withOpeningScene, writeCurrentLogs } from '../../../core/session/typed-logs.js';
 import { withCode } from '../../../core/widgets/code.js';
@@ -19,22 +22,22 @@ const MIN_ROWS = 5;
 /** A longer field would push the button out of reach. No valid text needs that many lines, except for comments. */
 const MAX_ROWS = 40;
 const MAX_LISTED_LINES = 20;
+/** Of a text in the list of drafts. */
+const MAX_NAME_LENGTH = 100;
 
-/**
- * The text whose history was opened last. During that story, the dialog returns to it instead of the current logs.
- *
- * @type {{ runId: number, text: string } | undefined}
- */
-let lastAsked;
+/** They outlive the dialog, so that closing it loses nothing even without storage. @type {Drafts<string> | undefined} */
+let pageDrafts;
 
 class LogsDialog {
   #app;
   #words;
   #onStart;
   #body;
-  /** @type {import('../../../core/session/typed-logs.js').CurrentLogs} */
-  #initial;
-  #text;
+  #drafts = (pageDrafts ??= new Drafts('logs', (text) => typeof text === 'string'));
+  /** Those of the run on screen. */
+  #currentLogs;
+  /** The text that the user had typed before the dialog opened. */
+  #resumedText;
   #logs;
   /** Why the run could not be opened. */
   #refusal = '';
@@ -50,10 +53,22 @@ class LogsDialog {
     this.#app = app;
     this.#words = inputTexts(app.language.tag).logs;
     this.#onStart = onStart;
-    this.#initial = lastAsked?.runId === app.session.runId ? { text: lastAsked.text } : writeCurrentLogs(app.session);
-    this.#text = this.#initial.text;
+    this.#currentLogs = writeCurrentLogs(app.session);
+    if (this.#drafts.isEdited) this.#resumedText = this.#text;
+    else this.#drafts.open(this.#currentLogs.text);
     this.#logs = app.session.wasm.read_logs(this.#text);
     this.#body = openDialog(host, this.#words.title, 'logs', () => clearTimeout(this.#checkTimer));
+  }
+
+  get #text() {
+    return this.#drafts.current ?? '';
+  }
+
+  /** Why the field doesn't show the entries of the current logs. */
+  get #remark() {
+    const { text, remark } = this.#currentLogs;
+    if (this.#text === text) return remark && this.#words.remarks[remark];
+    return this.#text === this.#resumedText ? this.#words.resumed : undefined;
   }
 
   get #field() {
@@ -62,10 +77,11 @@ class LogsDialog {
 
   open() {
     this.#render();
+    watchOtherTabs(this.#body, () => this.#render());
     this.#field.focus();
     // The first key or paste then replaces an example, and the arrow keys keep it.
-    const { remark } = this.#initial;
-    if (remark && remark !== 'empty') this.#field.select();
+    const { text, remark } = this.#currentLogs;
+    if (this.#text === text && remark && remark !== 'empty') this.#field.select();
     else this.#goToEndOf(1);
   }
 
@@ -84,10 +100,22 @@ class LogsDialog {
   }
 
   #edit = () => {
-    this.#text = this.#field.value;
+    this.#drafts.change(this.#field.value, this.#field);
     clearTimeout(this.#checkTimer);
     this.#checkTimer = setTimeout(() => this.#check(), TYPING_PAUSE);
     this.#render();
+  };
+
+  /** @param {string} text */
+  #switchTo(text) {
+    this.#drafts.open(text);
+    this.#check();
+    this.#goToEndOf(1);
+  }
+
+  #travel = (/** @type {'undo' | 'redo'} */ direction) => {
+    this.#drafts[direction]();
+    this.#check();
   };
 
   #startOnCtrlEnter = (/** @type {KeyboardEvent} */ event) => {
@@ -131,7 +159,8 @@ class LogsDialog {
       return this.#showRefusal(errorMessage(error));
     }
     if (!(await app.open('open', story, { isPaused: true }))) return this.#showRefusalOfApp();
-    lastAsked = { runId: app.session.runId, text: this.#text };
+    // The story begins with empty logs, so even a text that wasn't typed is worth returning to.
+    this.#drafts.change(this.#text);
     closeDialog(this.#body);
     app.show('stage');
   };
@@ -159,18 +188,13 @@ class LogsDialog {
 
   #render() {
     const words = this.#words;
-    const { remark, text: initialText } = this.#initial;
-    const isUntouched = this.#text === initialText;
     const isDoubtful = this.#logs.scenario !== undefined && this.#warnings.length > 0;
     render(
       html`<form novalidate @submit=${this.#start}>
         <label for="logs-text">${words.label}</label>
-        ${this.#editor()}
+        ${this.#editor()} ${this.#draftButtons()}
         <p id="logs-hint" class="note">${withCode(words.hint)}</p>
-        <p id="logs-remark" role="status">
-          ${remark && isUntouched ? words.remarks[remark] : nothing}
-          ${this.#app.language.translate(this.#inferredTerms)}
-        </p>
+        <p id="logs-remark" role="status">${this.#remark} ${this.#app.language.translate(this.#inferredTerms)}</p>
         <p class="error" role="alert">${withCode(this.#refusal)}</p>
         <div class="row">
           <button type="submit" class="primary" aria-keyshortcuts="Control+Enter">
@@ -178,9 +202,28 @@ class LogsDialog {
           </button>
           <span class="note">${words.effect}</span>
         </div>
+        ${storageNotice(this.#drafts, this.#app.language.tag)} ${this.#draftList()}
       </form>`,
       this.#body,
     );
+  }
+
+  #draftButtons() {
+    const { text } = this.#currentLogs;
+    const useCurrent = html`<button type="button" @click=${() => this.#switchTo(text)}>
+      ${this.#words.useCurrent}
+    </button>`;
+    return html`<div class="row">
+      ${historyButtons(this.#drafts, this.#travel, this.#app.language.tag)}
+      ${this.#text === text ? nothing : useCurrent}
+    </div>`;
+  }
+
+  #draftList() {
+    const nameOf = (/** @type {string} */ text) =>
+      text.trim().slice(0, MAX_NAME_LENGTH).replaceAll('\n', ' / ') || this.#words.emptyDraft;
+    const open = (/** @type {string} */ text) => this.#switchTo(text);
+    return otherDrafts(this.#drafts, { nameOf, open, draw: () => this.#render() }, this.#app.language.tag);
   }
 
   /** The field, with line numbers on one side and on the other what was read from it. */
@@ -209,7 +252,7 @@ class LogsDialog {
           autocapitalize="off"
           aria-invalid=${this.#logs.scenario === undefined ? 'true' : nothing}
           aria-describedby="logs-problems logs-notes logs-remark logs-hint"
-          .value=${this.#initial.text}
+          .value=${live(this.#text)}
           @input=${this.#edit}
           @keydown=${this.#startOnCtrlEnter}
         ></textarea>

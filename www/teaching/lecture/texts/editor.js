@@ -11,6 +11,7 @@ export const editorTexts = defineMessages('lecture-editor', {
   up: 'Move up',
   down: 'Move down',
   remove: 'Remove',
+  partRemoved: '“{title}” is removed.',
   /** Names a button for screen readers, such as "Move up: Log repair". */
   actionOnPart: '{action}: {title}',
   scenes: '{count, plural, one {# scene} other {# scenes}}',
@@ -27,6 +28,7 @@ export const editorTexts = defineMessages('lecture-editor', {
   ownQuestion: 'A question of my own',
   addQuestion: 'Add the question',
   removeQuestion: 'Delete this question',
+  questionRemoved: 'Question {number} is deleted. “Undo” brings it back.',
   exampleQuestion: { text: 'Can two servers lead in the same term?', no: 'No', yes: 'Yes' },
   choice: 'Choice {letter}',
   isRight: '{letter} is right',
@@ -37,6 +39,7 @@ export const editorTexts = defineMessages('lecture-editor', {
     'Question {question} in part {part} has no correct choice. Check one, or delete the question, and try again.',
   reason: 'Why {letter} is right or wrong',
   removeChoice: 'Delete choice {letter}',
+  choiceRemoved: 'Choice {letter} is deleted. “Undo” brings it back.',
   addChoice: 'Add a choice',
   newChoice: 'Another choice',
   when: 'When to ask',
@@ -70,9 +73,6 @@ export const editorTexts = defineMessages('lecture-editor', {
   start: 'Start',
   save: 'Save as a file',
   copyLink: 'Copy a link',
-  locked:
-    'Your last lecture was stored by a newer version of this app and will not be overwritten. Save this one as a file.',
-  notStored: 'This browser cannot store your changes. Save the lecture as a file before you close the editor.',
   onlyInBrowser:
     'Save a file to keep this draft. Browsers can delete drafts, as Safari does after seven days without a visit.',
   noParts: 'This lecture has no parts yet.',
@@ -85,9 +85,9 @@ export const editorTexts = defineMessages('lecture-editor', {
   copyOf: 'Copy of “{title}”',
   create: 'Create',
   editOpenFile: 'Edit the lecture that is open',
-  backTo: 'Back to “{title}”',
-  setAside: 'You can go back to “{title}” with the button at the top.',
-  confirmDiscard:
-    'Discard your older draft, “{older}”? The editor keeps only one previous draft, which will be “{newer}”. To save the older one as a file, cancel and go back to it.',
+  /** A lecture in the list of drafts. */
+  draft: '{title}, {count, plural, one {# part} other {# parts}}',
+  setAside: '“{title}” is kept under “Other drafts”.',
+  editedVersion: 'This draft has your changes to the lecture that is open.',
   cannotLoad: 'Cannot load that lecture: {reason}',
 });

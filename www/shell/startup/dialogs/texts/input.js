@@ -30,6 +30,10 @@ export const inputTexts = defineMessages('input-dialogs', {
       unreachable: 'Raft cannot reach these logs.',
       undecided: 'It is undecided whether Raft can reach these logs: the search found no history, and no proof either.',
     },
+    useCurrent: 'Use the current logs',
+    resumed: 'This is the text that you typed last.',
+    /** In the list of drafts, a text without any lines. */
+    emptyDraft: 'Empty',
     history: 'How could this happen?',
     start: 'Start',
     startAnyway: 'Start anyway',
