@@ -61,9 +61,11 @@ export function historyButtons({ canUndo, canRedo }, travel, tag) {
 /**
  * @param {Pick<Drafts<unknown>, 'notice'>} drafts
  * @param {string} tag of a language
+ * @param {{ otherTab?: string }} [ownTexts] for an editor that keeps the list of drafts out of sight
  */
-export function storageNotice({ notice }, tag) {
-  return notice ? html`<p class="draft-notice" role="alert">${draftTexts(tag).notices[notice]}</p>` : nothing;
+export function storageNotice({ notice }, tag, ownTexts) {
+  const texts = { ...draftTexts(tag).notices, ...ownTexts };
+  return notice ? html`<p class="draft-notice" role="alert">${texts[notice]}</p>` : nothing;
 }
 
 /**

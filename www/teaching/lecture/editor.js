@@ -460,7 +460,7 @@ class LectureEditor {
     const nameOf = (/** @type {LectureDraft} */ { lecture }) =>
       this.#words.draft({ title: this.#nameOf(lecture), count: lecture.part.length });
     const open = (/** @type {LectureDraft} */ draft) => this.#switchAndFocus(() => draft);
-    return otherDrafts(this.#drafts, { nameOf, open, draw: () => this.draw() }, this.#language.tag);
+    return otherDrafts(this.#drafts, { nameOf, open, draw: () => this.#tell('') }, this.#language.tag);
   }
 
   /**

@@ -302,7 +302,7 @@ class Recorder {
           <button type="button" title=${words.close} aria-label=${words.close} @click=${() => this.#root.close()}>
             ${icon('close')}
           </button>
-          ${storageNotice(this.#drafts, this.#language.tag)}
+          ${storageNotice(this.#drafts, this.#language.tag, { otherTab: words.otherTab })}
         </div>
         <div class="record-figure">
           <textarea

@@ -14,6 +14,7 @@ export const recorderTexts = defineMessages('recorder', {
   resumed: 'This is the story that you recorded last. “New” starts another one.',
   value: 'Key and value to write',
   wrongValue: 'Type a key and a value of up to eight letters or digits each, such as x=7.',
+  otherTab: 'Another tab has changed this story. “New” lists its version.',
   untitled: 'My story',
   /** The label of the first scene. */
   start: 'Start',

@@ -192,8 +192,9 @@ class LogsDialog {
     render(
       html`<form novalidate @submit=${this.#start}>
         <label for="logs-text">${words.label}</label>
-        ${this.#editor()} ${this.#draftButtons()}
+        ${this.#editor()}
         <p id="logs-hint" class="note">${withCode(words.hint)}</p>
+        ${this.#draftButtons()}
         <p id="logs-remark" role="status">${this.#remark} ${this.#app.language.translate(this.#inferredTerms)}</p>
         <p class="error" role="alert">${withCode(this.#refusal)}</p>
         <div class="row">
