@@ -88,7 +88,7 @@ test('a deleted draft can be restored', () => {
   drafts.open('example');
   drafts.delete(drafts.others[0]);
   assert.equal(localStorage.length, 0);
-  drafts.restore(drafts.others[0]);
+  drafts.undelete(drafts.others[0]);
   assert.deepEqual([textsOf(drafts), textsOf(openInNewTab())], [['example', 'mine'], ['mine']]);
 });
 

@@ -93,7 +93,7 @@ export function otherDrafts(drafts, { nameOf, open, draw, isExpanded = false }, 
     const toggle = () => {
       ignoreRepeatedClicks();
       if (draft.isStored) drafts.delete(draft);
-      else drafts.restore(draft);
+      else drafts.undelete(draft);
       draw();
     };
     // One button deletes and restores, so that it keeps the focus.

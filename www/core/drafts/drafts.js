@@ -146,7 +146,7 @@ export class Drafts {
   }
 
   /** @param {StoredDraft<T>} draft one of the others that isn't stored */
-  restore({ text }) {
+  undelete({ text }) {
     this.#shelve(text);
   }
 

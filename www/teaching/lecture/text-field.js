@@ -22,9 +22,13 @@ class TextBinding extends Directive {
   #shown = '';
   #isTyping = false;
 
-  /** @param {Binding} _binding */
-  render(..._binding) {
-    return noChange;
+  /**
+   * Only `update` has an element to work on, but lit-html takes the directive's signature from this method.
+   *
+   * @param {Binding} binding
+   */
+  render(...binding) {
+    return binding[0];
   }
 
   /**
