@@ -96,7 +96,7 @@ test(
       // Firefox does not report downloads to the test.
       await save.click();
     }
-    await expect(dialog).toContainText(/Saved as .*\.toml, with all its branches/);
+    await expect(dialog).toContainText(/Saved as .*\.toml, with all versions/);
     await page.keyboard.press('Escape');
 
     await expect(dialog).toBeHidden();

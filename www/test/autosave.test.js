@@ -8,7 +8,7 @@ import { KEY } from '../core/session/saved-run.js';
 import { Autosave } from '../core/session/autosave.js';
 import { serialize } from '../core/session/saved-session.js';
 import { SessionPlayer } from '../core/session/session-player.js';
-import { WholeSession } from '../shell/startup/whole-session.js';
+import { WholeSession } from '../shell/startup/saving/whole-session.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { Scenes } from '../views/story/scenes.js';
 import { Session } from '../core/session/session.js';

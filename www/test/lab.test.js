@@ -144,10 +144,13 @@ test('a fault hits the server with the same role in a compared cluster', () => {
   assert.equal(carry('crash n5', paxos), 'crash n4');
   assert.equal(carry('isolate n5', single), 'isolate n1');
   assert.equal(single.apply('isolate n1'), undefined);
-  assert.equal(carry('crash n5', eventual), 'There is no leader here, so nothing happens.');
+  assert.equal(carry('crash n5', eventual), 'This cluster stays as it is, because it has no leader.');
   assert.equal(carry('crash n2', paxos), 'crash n2');
   assert.equal(carry('crash n4', paxos), 'crash n5', 'a fault of a follower spares the leader');
-  assert.equal(carry('crash n1', single), 'No server has the role of n1 here, so nothing happens.');
+  assert.equal(
+    carry('crash n1', single),
+    'This cluster stays as it is, because none of its servers has the role of n1.',
+  );
   assert.equal(carry('partition n1 n5 | n2 n3 n4', paxos), 'partition n1 n4 | n2 n3 n5 n6');
   assert.match(carry('partition n1 n5 | n2 n3 n4', single), /one side/);
   assert.equal(carry('put c1 n5 n5', paxos), 'put c1 n5 n5');

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { App } from '../core/session/app.js';
 import { SessionPlayer } from '../core/session/session-player.js';
 import { Session } from '../core/session/session.js';
-import { WholeSession } from '../shell/startup/whole-session.js';
+import { WholeSession } from '../shell/startup/saving/whole-session.js';
 import { LiveScenes } from '../views/story/live-scenes.js';
 import { wasm } from './packages.js';
 import { openPlayer } from './paused-player.js';

@@ -297,8 +297,7 @@ test('a change in the past starts a branch, and undo and redo work', () => {
     session.branches().map(({ current }) => current),
     [false, true],
   );
-  assert.equal(app.deleteBranch(session.view.timeline.branch), false);
-  assert.notEqual(app.feedback('branches'), '');
+  assert.match(session.deleteBranch(session.view.timeline.branch), /cannot delete the current branch/);
 });
 
 test('a run that cannot be imported as a branch does not keep out the runs after it', async () => {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { KEY } from '../core/session/saved-run.js';
-import { storageOfEntry } from '../shell/startup/tab-storage.js';
+import { storageOfEntry } from '../shell/startup/saving/tab-storage.js';
 
 /** A storage whose keys are its properties, with room for so many characters. */
 function useStorage(room = Infinity) {

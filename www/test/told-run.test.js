@@ -6,7 +6,7 @@ import { Session } from '../core/session/session.js';
 import { decodeLink, encodeLink } from '../core/session/share-link.js';
 import { App } from '../core/session/app.js';
 import { SessionPlayer } from '../core/session/session-player.js';
-import { WholeSession } from '../shell/startup/whole-session.js';
+import { WholeSession } from '../shell/startup/saving/whole-session.js';
 import { MAX_LENGTH, shortLink } from '../shell/startup/dialogs/qr-code.js';
 import { Scenes } from '../views/story/scenes.js';
 import { tellRun } from '../teaching/lecture/told-run.js';

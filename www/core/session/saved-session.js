@@ -1,5 +1,5 @@
 // A session as one value, and that value as JSON with a version and a checksum. The browser's storage, files and links
-// all hold this JSON. shell/startup/whole-session.js takes the value from the page, and puts it back.
+// all hold this JSON. shell/startup/saving/whole-session.js takes the value from the page, and puts it back.
 
 import { FORMATS, isNewer } from '../model/formats.js';
 

@@ -22,13 +22,14 @@ import { Views } from './views.js';
 /** @typedef {import('../../core/session/panels.js').PanelRequests} PanelRequests */
 /** @typedef {import('../../core/session/panels.js').PlainPanelName} PlainPanelName */
 /** @typedef {import('../../core/session/wasm.js').Wasm} Wasm */
-/** @typedef {import('./saved-work.js').SavedWork} SavedWork */
+/** @typedef {import('./saving/saved-work.js').SavedWork} SavedWork */
 
-/** The dialogs to which other pages link, with `?show=`. @type {Map<string | null, PlainPanelName>} */
+/** The dialogs that an address can open, with `?show=`. @type {Map<string | null, PlainPanelName>} */
 const DIALOG_LINKS = new Map([
   ['sessions', 'sessions'],
   ['open', 'open-file'],
   ['lecture-editor', 'edit-lecture'],
+  ['logs', 'type-logs'],
 ]);
 
 /**
@@ -43,7 +44,7 @@ const find = (className) => /** @type {HTMLElement} */ (document.querySelector(`
 export function load() {
   watchLoadErrors();
   const modules = [
-    import('./saved-work.js'),
+    import('./saving/saved-work.js'),
     import('../../core/session/menus.js'),
     location.hash && import('../../core/session/share-link.js'),
   ];
@@ -81,7 +82,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
   /** @type {Promise<SavedWork> | undefined} */
   let loadingWork;
   const loadWork = () =>
-    (loadingWork ??= import('./saved-work.js')
+    (loadingWork ??= import('./saving/saved-work.js')
       .then(withTexts)
       .then(({ SavedWork }) => new SavedWork(views.scenes, stage, place)));
   const dialogs = new Dialogs(app, views, loadWork);

@@ -25,6 +25,18 @@ const root = document.documentElement;
 /** These say how the page looks, and so stay when another run opens. */
 const LASTING = ['theme', 'panels', 'picture', 'tab', 'questions'];
 
+/**
+ * Lets a reload open an editor again, for as long as it is open.
+ *
+ * @param {string} name for the option `show`
+ * @param {Element | null} dialog
+ */
+export function keepInAddress(name, dialog) {
+  if (!dialog) return;
+  replaceOptions({ show: name });
+  dialog.addEventListener('close', () => replaceOptions({ show: undefined }));
+}
+
 export class Place {
   #app;
   #describe;

@@ -16,7 +16,7 @@ export class SharedRuns {
   /**
    * @param {App} app
    * @param {import('./place.js').Place} place
-   * @param {() => Promise<import('./saved-work.js').SavedWork>} loadWork
+   * @param {() => Promise<import('./saving/saved-work.js').SavedWork>} loadWork
    */
   constructor(app, place, loadWork) {
     this.#app = app;

@@ -8,12 +8,12 @@ import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { isNewer } from '../../core/model/formats.js';
 import { localVocabulary } from '../../core/model/vocabulary.js';
 import { withTexts } from '../../core/texts/catalogs.js';
-import { LOST_WRITE_STORY } from '../front-page/lost-write-story.js';
+import { LOST_WRITE_STORY } from '../front-page/path/lost-write-story.js';
 import { frontPageRun } from '../front-page/run.js';
 import { findHeader, showTitle } from './header.js';
 import { introduceScenarios } from './introduction.js';
 import { moreMenu, shareMenu } from './menus.js';
-import { Place } from './place.js';
+import { Place, keepInAddress } from './place.js';
 import { LECTURE_OPTIONS, openScene } from './stage-page.js';
 import { goToUntoldScene } from './untold-scene.js';
 import { LiveScenes } from '../../views/story/live-scenes.js';
@@ -277,6 +277,7 @@ export class Views {
       // On a paused stage the user can crash servers and fire timers before anything else happens.
       stage.playback.pauseNow();
     });
+    keepInAddress('logs', document.querySelector('.logs-dialog'));
   }
 
   async #chooseKey() {
@@ -335,6 +336,7 @@ export class Views {
     ]);
     const openLecture = this.#lecture && { file: this.#lectureFile };
     await openLectureEditor(find('dialogs'), this.#app, { story: text, openLecture });
+    keepInAddress('lecture-editor', document.querySelector('.lecture-dialog'));
   }
 
   async #loadQuestions() {

@@ -168,7 +168,7 @@ export function showExamResult(book) {
     update();
   };
   const restore = (/** @type {import('./progress.js').Answers} */ attempt) => {
-    firstAnswers.restore(attempt);
+    firstAnswers.continueAttempt(attempt);
     showOtherAttempt();
     // The button with the focus has gone.
     own.querySelector('h2')?.focus();

@@ -57,7 +57,7 @@ export class FirstAnswers {
   }
 
   /** @param {Answers} attempt one of `attempts` */
-  restore(attempt) {
+  continueAttempt(attempt) {
     this.#change((exam) => restoreAttempt(exam, attempt, this.#isGraded));
   }
 

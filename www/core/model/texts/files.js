@@ -36,9 +36,9 @@ export const fileTexts = defineMessages('files', {
       'There is nothing to run: the story has no script, and may be empty or cut off. Copy or download it again.',
     /** A file or a link has a story, and after it the rest of a session. */
     onlyStory: {
-      damaged: 'Only the branch that was on screen has opened, because the rest of the session is damaged or cut off.',
-      newer: 'Only the branch that was on screen has opened, because a newer version of this app saved the rest.',
-      edited: 'This story was edited after it was saved, so it has opened without its other branches.',
+      damaged: 'Only the version that was on screen has opened, because the rest of the session is damaged or cut off.',
+      newer: 'Only the run that was on screen has opened, because a newer version of this app saved the rest.',
+      edited: 'This story was edited after it was saved, so it has opened without the other versions of its run.',
     },
   },
   /** These follow "Loading failed:". */
@@ -57,6 +57,6 @@ export const fileTexts = defineMessages('files', {
       'Browser storage is blocked, so your changes will be lost when you close this page. Save the run as a file.',
     damaged: 'Your last session is damaged and was not opened. It is still in this browser’s storage, under “{key}”.',
     sessionRefused: 'Your last session could not be opened: {reason}',
-    branchRefused: 'A branch of your last run could not be opened: {reason}',
+    branchRefused: 'A version of your last run could not be opened: {reason}',
   },
 });

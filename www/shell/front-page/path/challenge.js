@@ -6,7 +6,7 @@ import { loadCatalog, offerLink } from '../../../core/widgets/offer-links.js';
 import { loadBreakStyles } from '../../../core/widgets/styles.js';
 import { fitSentence } from '../../../views/story/controls.js';
 import { hasStoryEnded, isAtRest } from '../../../views/story/story-end.js';
-import { LOST_WRITE_STORY } from '../lost-write-story.js';
+import { LOST_WRITE_STORY } from './lost-write-story.js';
 import { pathTexts } from './texts.js';
 
 /** @import { App } from '../../../core/session/app.js' */

@@ -3,7 +3,7 @@
 import { encodeLink } from '../../../core/session/share-link.js';
 import { FORMATS } from '../../../core/model/formats.js';
 import { pageUrl, withOptions } from '../../../core/widgets/address.js';
-import { WholeSession } from '../whole-session.js';
+import { WholeSession } from '../saving/whole-session.js';
 
 /**
  * A moment of a shipped story: a scene, in which it may be paused at `event`, or else a time and the event before it.

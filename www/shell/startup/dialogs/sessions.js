@@ -48,7 +48,7 @@ function describeSession({ run, summary }, app) {
 /**
  * @param {HTMLElement} host
  * @param {App} app
- * @param {import('../saved-work.js').SavedWork} work
+ * @param {import('../saving/saved-work.js').SavedWork} work
  */
 export function openSessions(host, app, work) {
   const texts = shareTexts(app.language.tag).sessions;

@@ -15,7 +15,7 @@ import { shareTexts } from './texts/share.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
 /** @typedef {import('../../../core/session/share-link.js').TextOrError} TextOrError */
-/** @typedef {import('../saved-work.js').SavedWork} SavedWork */
+/** @typedef {import('../saving/saved-work.js').SavedWork} SavedWork */
 
 /** Some programs cut longer links. */
 const MAX_SAFE_LENGTH = 2000;

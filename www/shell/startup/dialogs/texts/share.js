@@ -19,8 +19,8 @@ export const shareTexts = defineMessages('share-dialogs', {
     field: 'The story’s text',
     copy: 'Copy text',
     save: 'Save as file',
-    saved: 'Saved as {file}, with all its branches.',
-    savedInPart: 'Saved as {file}, but only the branch on screen, because the whole session is too large for a file.',
+    saved: 'Saved as {file}, with all versions of this run.',
+    savedInPart: 'Saved as {file}, but only the version on screen, because the whole session is too large for a file.',
     embed: 'Embed…',
   },
   open: {
@@ -43,7 +43,7 @@ export const shareTexts = defineMessages('share-dialogs', {
     title: 'Saved runs',
     last: 'Resume your last run',
     earlier: 'Resume an earlier run',
-    branches: '{count} branches: {names}',
+    branches: '{count} versions: {names}',
     none: 'This browser has no saved run. It keeps each run that you change.',
   },
 });

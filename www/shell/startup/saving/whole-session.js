@@ -1,17 +1,17 @@
 // Takes the session on screen as one value, and puts such a value back. A reload, Back, a later visit, a file, a link and
 // the Undo of a replaced run all go through here; see core/session/saved-session.js.
 
-import { readSessionText, writeSessionText } from '../../core/session/session-text.js';
-import { isAccepted, refused } from '../../core/session/result.js';
-import { toRanges } from '../../core/session/shared-lists.js';
-import { withTexts } from '../../core/texts/catalogs.js';
+import { readSessionText, writeSessionText } from '../../../core/session/session-text.js';
+import { isAccepted, refused } from '../../../core/session/result.js';
+import { toRanges } from '../../../core/session/shared-lists.js';
+import { withTexts } from '../../../core/texts/catalogs.js';
 
-/** @typedef {import('../../core/session/app.js').App} App */
-/** @typedef {import('../../core/session/result.js').Result} Result */
-/** @typedef {import('../../core/session/saved-session.js').SavedSession} SavedSession */
-/** @typedef {import('../../core/session/saved-session.js').BranchText} BranchText */
-/** @typedef {import('../../views/story/live-scenes.js').LiveScenes} LiveScenes */
-/** @typedef {import('../../views/story/player.js').StoryPlayer} StoryPlayer */
+/** @typedef {import('../../../core/session/app.js').App} App */
+/** @typedef {import('../../../core/session/result.js').Result} Result */
+/** @typedef {import('../../../core/session/saved-session.js').SavedSession} SavedSession */
+/** @typedef {import('../../../core/session/saved-session.js').BranchText} BranchText */
+/** @typedef {import('../../../views/story/live-scenes.js').LiveScenes} LiveScenes */
+/** @typedef {import('../../../views/story/player.js').StoryPlayer} StoryPlayer */
 
 export class WholeSession {
   #app;
@@ -31,7 +31,7 @@ export class WholeSession {
   /** @returns {SavedSession} */
   save() {
     const { session, player } = this.#app;
-    const tree = /** @type {import('../../core/session/saved-session.js').SavedTree} */ (
+    const tree = /** @type {import('../../../core/session/saved-session.js').SavedTree} */ (
       session.query((core) => core.save())
     );
     const branches = session.branches().map(({ name }) => name);
@@ -66,7 +66,7 @@ export class WholeSession {
   async restore(saved, warning) {
     const app = this.#app;
     const { session, player } = app;
-    const lab = saved.comparison && (await import('../../views/lab/model/comparison.js').then(withTexts));
+    const lab = saved.comparison && (await import('../../../views/lab/model/comparison.js').then(withTexts));
     const { runId } = session;
     const result = await app.openSaved('open', withFormerSteps(session.wasm, saved), { isPaused: true, warning });
     if (result.status === 'refused') return refused(app.feedback('open'));
@@ -127,7 +127,7 @@ export class WholeSession {
  * Releases up to 0.1.7 did not store which steps were the user's. They wrote them as timed lines at the end of the
  * script, and only into runs with `opens_hash`.
  *
- * @param {import('../../core/session/wasm.js').Wasm} wasm
+ * @param {import('../../../core/session/wasm.js').Wasm} wasm
  * @param {SavedSession} saved
  * @returns {SavedSession}
  */

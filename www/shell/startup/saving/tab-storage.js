@@ -1,6 +1,6 @@
 // The part of the tab's storage that belongs to one entry of the browser's history, as a storage for `AutosaveStore`.
 
-import { KEY } from '../../core/session/saved-run.js';
+import { KEY } from '../../../core/session/saved-run.js';
 
 const PREFIX = `${KEY}.entry.`;
 /** Back finds the runs of this many entries. An older one opens from its address. */

@@ -2,7 +2,7 @@
 // browser can't store it.
 
 import { html, nothing, render } from 'lit-html';
-import { loadLateStyles } from '../../core/widgets/styles.js';
+import { loadLateStyles } from '../../../core/widgets/styles.js';
 
 /** @typedef {{ label: string, run: () => void }} Offer */
 

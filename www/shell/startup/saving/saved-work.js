@@ -1,14 +1,14 @@
 // Keeps the user's work on this page: saves it, opens it again, and offers the way back when another run replaces it.
 
-import { fileTexts } from '../../core/model/texts/files.js';
-import { Autosave, AutosaveStore } from '../../core/session/autosave.js';
-import { isAccepted, messageOf } from '../../core/session/result.js';
+import { fileTexts } from '../../../core/model/texts/files.js';
+import { Autosave, AutosaveStore } from '../../../core/session/autosave.js';
+import { isAccepted, messageOf } from '../../../core/session/result.js';
 import { Notice } from './notice.js';
 import { storageOfEntry } from './tab-storage.js';
 import { WholeSession } from './whole-session.js';
 
-/** @typedef {import('../../core/session/result.js').Result} Result */
-/** @typedef {import('../../core/session/saved-session.js').SavedSession} SavedSession */
+/** @typedef {import('../../../core/session/result.js').Result} Result */
+/** @typedef {import('../../../core/session/saved-session.js').SavedSession} SavedSession */
 
 /** Undo goes back through this many replaced runs. */
 const MAX_REPLACED = 10;
@@ -26,9 +26,9 @@ export class SavedWork {
   autosave;
 
   /**
-   * @param {import('../../views/story/live-scenes.js').LiveScenes} scenes
-   * @param {import('../../views/story/player.js').StoryPlayer} stage
-   * @param {import('./place.js').Place} place
+   * @param {import('../../../views/story/live-scenes.js').LiveScenes} scenes
+   * @param {import('../../../views/story/player.js').StoryPlayer} stage
+   * @param {{ id?: string, save: () => void }} place the entry of the tab's history; see ../place.js
    */
   constructor(scenes, stage, place) {
     const { app } = scenes;
@@ -73,7 +73,7 @@ export class SavedWork {
     return isAccepted(result);
   }
 
-  /** @param {import('../../core/session/autosave-store.js').StoredSession} stored */
+  /** @param {import('../../../core/session/autosave-store.js').StoredSession} stored */
   async resume(stored) {
     return this.#showComparison(await this.autosave.open(stored));
   }
