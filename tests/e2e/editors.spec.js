@@ -1,6 +1,6 @@
 // The editors lose nothing to a reload, a second tab or a slip. www/test/drafts.test.js has the rules of the storage.
 import { expect, expectAccessible, test } from './fixtures.js';
-import { button, chooseInBar, openPage, waitUntilReady } from './page.js';
+import { button, chooseInBar, openPage } from './page.js';
 
 const EDITOR = '?show=lecture-editor';
 const titleOf = (page) => page.getByLabel('Title', { exact: true });
@@ -65,8 +65,6 @@ test('a title page leads to its own lecture in the editor, and later to the chan
 
   await titleOf(page).fill('Changed');
   await page.reload();
-  await waitUntilReady(page);
-  await button(page, 'Prepare a lecture').click();
   await expect(titleOf(page)).toHaveValue('Changed');
   await button(page, 'Edit the lecture that is open').click();
   await expect(titleOf(page)).toHaveValue('Raft in practice');
@@ -78,9 +76,10 @@ test('typed logs survive Esc, a reload and a switch to the current logs', async 
   await chooseInBar(page, 'Type logs…');
   await field.fill('1 1 / 1 2');
   await page.keyboard.press('Escape');
-  await page.reload();
-  await waitUntilReady(page);
+  await expect(page).not.toHaveURL(/show=/);
   await chooseInBar(page, 'Type logs…');
+  await expect(field).toHaveValue('1 1 / 1 2');
+  await page.reload();
   await expect(field).toHaveValue('1 1 / 1 2');
   await button(page, 'Use the current logs').click();
   await expect(field).toHaveValue(/^n1:/);

@@ -100,7 +100,7 @@ test('each attempt can be restored, also after a reload, and restoring keeps the
   const exam = openExam();
   const [first] = exam.attempts;
   // The second tab's list is out of date.
-  for (const tab of [exam, openExam()]) tab.restore(first);
+  for (const tab of [exam, openExam()]) tab.continueAttempt(first);
   assert.deepEqual(exam.read(), [false, true, undefined]);
   assert.deepEqual(
     exam.attempts.map((attempt) => exam.read(attempt)),
@@ -136,7 +136,7 @@ test('first answers count until the reload if the storage is full or newer', () 
     assert.deepEqual(exam.read(), [false, true, undefined]);
     exam.startAgain();
     assert.deepEqual(exam.read(), [undefined, undefined, undefined]);
-    exam.restore(exam.attempts[0]);
+    exam.continueAttempt(exam.attempts[0]);
     assert.deepEqual(exam.read(), [false, true, undefined]);
   }
   assert.equal(localStorage.getItem('raft-playground.lessons'), newer);

@@ -152,6 +152,21 @@ test('a tree that replays differently opens as far as it can, and says so', asyn
   assert.deepEqual([page.session.isAsSaved, page.session.branches()[0].manual_steps], [false, 3]);
 });
 
+test('scenes and a comparison that no release has written leave the run as it is', async (t) => {
+  const story = await openInNewPage(t, textOf('election'));
+  await story.stage.navigation.goTo(2);
+  const saved = story.whole.save();
+  saved.stage.scenes.facts[0].to = 1e12;
+  const move = { steps: 0, now: 1e15, taken: ['crash n1'] };
+  const actions = Array(10_000).fill([move, move]);
+  const shown = Array(10_000).fill([0, 10_000]);
+  saved.comparison = { settings: [{ protocol: 'multi_paxos' }], moments: [move], actions, shown, branches: [] };
+  const page = await openPage(t);
+  assert.equal((await page.whole.restore(saved)).status, 'done');
+  await settle(page);
+  assert.equal(page.stage.sentence, story.stage.sentence);
+});
+
 test('no wrong number in a tree makes the simulation panic or hang', async (t) => {
   const page = await openInNewPage(t, textOf('election'));
   await page.stage.navigation.goTo(2);

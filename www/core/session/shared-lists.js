@@ -27,7 +27,16 @@ export function toRanges(indexes) {
  * @param {readonly T[]} items
  * @param {Ranges} ranges
  */
-export const itemsIn = (items, ranges) => ranges.flatMap(([start, end]) => items.slice(start, end));
+export function itemsIn(items, ranges) {
+  /** @type {T[]} */
+  const list = [];
+  for (const [start, end] of ranges) {
+    // No list has an item twice. Anybody can write a link, whose ranges could otherwise fill the memory.
+    if (list.length >= items.length) break;
+    for (const item of items.slice(start, end)) list.push(item);
+  }
+  return list;
+}
 
 /** @template T */
 export class SharedLists {

@@ -110,7 +110,7 @@ export class Views {
     app.addPanel('compare', () =>
       app.load(() => this.#show('lab').then(() => app.show('header', { field: 'beside' }))),
     );
-    app.addPanel('compared', () => app.load(() => this.#show('lab').then(() => app.show('picture', { name: 'ring' }))));
+    app.addPanel('compared', () => app.load(() => this.#showComparison()));
     app.addPanel('future', (request) => app.load(() => this.#show('lab').then(() => app.show('causes', request))));
     app.addPanel('switch-view', () => app.show(this.#current === 'lab' ? 'stage' : 'lab'));
     app.addPanel('scenarios', () =>
@@ -312,11 +312,19 @@ export class Views {
     if (!isDue || isCounted) return;
     this.#app.load(async () => {
       const [{ Challenge }] = await Promise.all([
-        import('../front-page/path/challenge.js').then(withTexts),
+        import('../front-page/path/path.js').then(withTexts),
         loadLateStyles(),
       ]);
       new Challenge(this.#stage, this.#app).countLostWrites();
     });
+  }
+
+  /** Only the Lab's ring has room for a comparison. It would go on playing whatever moves on the stage. */
+  async #showComparison() {
+    await this.#stage.whenReady();
+    if (this.#stage.isVisible) this.#stage.playback.pauseNow();
+    await this.#show('lab');
+    this.#app.show('picture', { name: 'ring' });
   }
 
   async #record() {
@@ -519,8 +527,8 @@ export class Views {
     const scene = this.#storyOnStage && this.#scenes.id;
     const event = scene && this.#pausedEvent?.toString();
     // An address tells neither of other branches, nor of scenes that lie ahead, nor where a pause has left each message.
-    const hasMore = moment.timeline.branches > 1 || this.#scenes.upcoming || this.#stage.playState.isPaused;
-    const isUnchanged = isFrontPage ? !this.#frontPage?.isChanged : scene !== undefined && !hasMore;
+    const namesScene = scene !== undefined && !this.#scenes.upcoming && !this.#stage.playState.isPaused;
+    const isUnchanged = moment.timeline.branches === 1 && (isFrontPage ? !this.#frontPage?.isChanged : namesScene);
     // The address of Break it names a story, but not the front page's run.
     const isInAddress = view === 'stage' || (view === 'break' && !isFrontPage);
     const isFresh = hasUnreadLink || (isInAddress && isUnchanged);

@@ -31,6 +31,17 @@ import { SharedLists, itemsIn } from '../../core/session/shared-lists.js';
  * @property {Saved<BranchesState['interruptions'][number]>[]} interruptions
  */
 
+/** No scene that the stage cuts comes near this many frames. */
+const MAX_FRAMES = 5_000;
+
+/**
+ * Anybody can write a link, and the stage would build the frames of an endless scene.
+ *
+ * @param {SceneFacts} scene
+ */
+const hasSoundSteps = ({ first, to }) =>
+  [first, to].every(Number.isSafeInteger) && first >= 0 && first <= to && to - first <= MAX_FRAMES;
+
 /**
  * @param {ListState} list
  * @param {BranchesState} branches
@@ -51,9 +62,10 @@ export function saveScenes(list, { interruptions, ...branches }) {
 /**
  * @param {SavedScenes} saved
  * @param {(facts: SceneFacts) => StoryScene} sceneOf
- * @returns {{ list: ListState, branches: BranchesState }}
+ * @returns {{ list: ListState, branches: BranchesState } | undefined} undefined if the scenes can't be shown
  */
 export function readScenes({ facts, list, branches, interruptions }, sceneOf) {
+  if (!facts.every(hasSoundSteps)) return undefined;
   const all = facts.map(sceneOf);
   const restored = interruptions.map((interruption) => ({
     ...interruption,

@@ -58,10 +58,10 @@ export class Scenes extends SceneList {
     if (!super.resetIfOutdated()) return false;
     this.#branches = new SceneBranches(this.#session, this);
     const saved = this.#session.origin.stage?.scenes;
-    if (saved) {
-      const { list, branches } = readScenes(saved, (facts) => this.sceneOf(facts));
-      this.state = list;
-      this.#branches.state = branches;
+    const restored = saved && readScenes(saved, (facts) => this.sceneOf(facts));
+    if (restored) {
+      this.state = restored.list;
+      this.#branches.state = restored.branches;
     }
     return true;
   }
@@ -79,7 +79,7 @@ export class Scenes extends SceneList {
   /** The picture that was saved with the scenes, unless the run has moved on. */
   get savedPicture() {
     const hasMoved = this.isBehind || this.#branches.hasSwitched;
-    if (hasMoved) return undefined;
+    if (hasMoved || !this.current) return undefined;
     // A scene that was about to appear has no picture, but the session may wait at its start.
     const { innerStep: step } = this;
     return this.#session.origin.stage?.picture ?? (step === undefined ? undefined : { step });

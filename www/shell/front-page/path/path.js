@@ -10,6 +10,9 @@ import { Bubble } from './bubble.js';
 import { Challenge } from './challenge.js';
 import { pathTexts } from './texts.js';
 
+// Break it continues the challenge, and must not wait for another chunk then.
+export { Challenge };
+
 /** @import { Hint } from '../../../core/model/types.js' */
 /** @import { LiveScenes } from '../../../views/story/live-scenes.js' */
 /** @import { StoryPlayer } from '../../../views/story/player.js' */

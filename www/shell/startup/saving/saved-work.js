@@ -79,7 +79,7 @@ export class SavedWork {
   }
 
   /**
-   * Only the Lab's ring has room for a comparison. While the page opens, its address chooses the view.
+   * Switches to the view of a restored comparison. While the page opens, its address chooses the view.
    *
    * @param {Result} result of opening a session
    */

@@ -66,15 +66,16 @@ export class WholeSession {
   async restore(saved, warning) {
     const app = this.#app;
     const { session, player } = app;
-    const lab = saved.comparison && (await import('../../../views/lab/model/comparison.js').then(withTexts));
+    const attachComparison = saved.comparison && (await prepareComparison(app, saved.comparison));
     const { runId } = session;
     const result = await app.openSaved('open', withFormerSteps(session.wasm, saved), { isPaused: true, warning });
     if (result.status === 'refused') return refused(app.feedback('open'));
     // A lecture opens its runs by itself.
     if (!isAccepted(result) || session.runId === runId) return result;
 
+    if (this.#stage.isVisible) this.#stage.playback.stopAfterScene();
     if (session.isAsSaved) player.clock.now = Math.max(player.now, saved.clock ?? 0);
-    if (lab && session.isAsSaved) lab.Comparison.restore(app, saved.comparison);
+    if (attachComparison && session.isAsSaved) attachComparison();
     else player.comparison?.close();
     return result;
   }
@@ -121,6 +122,17 @@ export class WholeSession {
     if (!read.session) return refused(read.error);
     return this.restore(read.session, [warning, read.warning].filter(Boolean).join(' '));
   }
+}
+
+/**
+ * Few sessions have a comparison, so its code loads on demand.
+ *
+ * @param {App} app
+ * @param {import('../../../views/lab/model/comparison.js').SavedComparison} saved
+ */
+async function prepareComparison(app, saved) {
+  const { Comparison } = await import('../../../views/lab/model/comparison.js').then(withTexts);
+  return Comparison.prepare(app, saved);
 }
 
 /**

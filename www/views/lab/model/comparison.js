@@ -5,6 +5,7 @@
 // it. After Undo, Redo or a switch, the other clusters replay the list of the branch on screen.
 
 import { App } from '../../../core/session/app.js';
+import { startSlicing } from '../../../core/session/long-run.js';
 import { toErrorText } from '../../../core/session/result.js';
 import { Session } from '../../../core/session/session.js';
 import { SharedLists, itemsIn } from '../../../core/session/shared-lists.js';
@@ -39,6 +40,17 @@ const STOPS_SERVER = /^(crash|tear|pause) /;
 /** @type {(session: Session) => Moment} */
 const momentOf = ({ view: { steps, now } }) => ({ steps, now });
 
+/** @type {(wasm: Session['wasm'], settings: Settings[]) => Session[]} */
+const startSessions = (wasm, settings) => settings.slice(0, MAX_OTHERS).map((own) => new Session(wasm, own));
+
+/**
+ * The moves in which one cluster has taken a step.
+ *
+ * @param {Action[]} actions
+ * @param {number} place of that cluster in an action
+ */
+const movesIn = (actions, place) => actions.map((action) => action[place]).filter(({ taken }) => taken.length > 0);
+
 export class Comparison {
   #first;
   #unsubscribe;
@@ -55,14 +67,14 @@ export class Comparison {
    * Replaces the app's comparison.
    *
    * @param {App} first
-   * @param {Settings[]} settings of the other clusters
+   * @param {Session[]} others
    */
-  constructor(first, settings) {
+  constructor(first, others) {
     const { session, player } = first;
     player.comparison?.close();
     player.comparison = this;
     this.#first = first;
-    this.apps = settings.slice(0, MAX_OTHERS).map((own) => this.#createApp(own));
+    this.apps = others.map((other) => this.#createApp(other));
     const { runId } = session;
     this.#unsubscribe = session.subscribe(() => session.runId !== runId && this.#followNewRun());
     first.update();
@@ -79,20 +91,33 @@ export class Comparison {
     const others = protocols.filter((name) => name !== session.vocabulary.protocol);
     const cards = others.flatMap((name) => session.protocols.find(({ protocol }) => protocol === name) ?? []);
     const settings = cards.map((card) => ({ ...settingsBeside(session, card), ...sizesBeside(card, session) }));
-    if (settings.length > 0) new Comparison(first, settings).follow();
+    if (settings.length > 0) new Comparison(first, startSessions(session.wasm, settings)).follow();
     else player.comparison?.close();
   }
 
   /**
-   * @param {App} first whose run has just been restored
+   * Replays the other clusters of a saved comparison, in slices.
+   *
+   * @param {App} first
    * @param {SavedComparison} saved
+   * @returns {Promise<() => void>} puts them beside the first one, once that is restored
    */
-  static restore(first, { settings, moments, actions, shown, branches }) {
-    const comparison = new Comparison(first, settings);
-    for (const [id, ranges] of branches) comparison.#actionsByBranch.set(id, itemsIn(actions, ranges));
-    comparison.#actionsByBranch.set(first.session.view.timeline.branch, itemsIn(actions, shown));
-    comparison.follow();
-    comparison.sessions.forEach((session, at) => goTo(session, moments[at]));
+  static async prepare(first, { settings, moments, actions, shown, branches }) {
+    const others = startSessions(first.session.wasm, settings);
+    const shownActions = itemsIn(actions, shown);
+    const yieldIfDue = startSlicing();
+    for (const [at, other] of others.entries()) {
+      for (const move of [...movesIn(shownActions, at + 1), { ...moments[at], taken: [] }]) {
+        if ((await other.seekTime(move.now)) !== undefined || !makeMove(other, move)) break;
+        await yieldIfDue();
+      }
+    }
+    return () => {
+      const comparison = new Comparison(first, others);
+      for (const [id, ranges] of branches) comparison.#actionsByBranch.set(id, itemsIn(actions, ranges));
+      comparison.#actionsByBranch.set(first.session.view.timeline.branch, shownActions);
+      comparison.#actions = shownActions;
+    };
   }
 
   /**
@@ -109,10 +134,10 @@ export class Comparison {
     return { settings, moments: this.sessions.map(momentOf), actions: lists.items, shown, branches };
   }
 
-  /** @param {Settings} settings */
-  #createApp(settings) {
+  /** @param {Session} session */
+  #createApp(session) {
     const first = this.#first;
-    const app = new App(new Session(first.session.wasm, settings), first.player);
+    const app = new App(session, first.player);
     app.language = first.language;
     // The panels render with the first cluster.
     app.subscribe(() => first.update());
@@ -300,21 +325,26 @@ export class Comparison {
  * @param {Action[]} fresh
  */
 function replay(session, place, old, fresh) {
-  const movesIn = (/** @type {Action[]} */ actions) =>
-    actions.map((action) => action[place]).filter(({ taken }) => taken.length > 0);
-  const [firstOld] = movesIn(old);
-  const moves = movesIn(fresh);
+  const [firstOld] = movesIn(old, place);
+  const moves = movesIn(fresh, place);
   if (!firstOld && moves.length === 0) return;
 
   const before = momentOf(session);
   if (firstOld) Session.withResults(session).undoTo(firstOld);
-  for (const move of moves) {
-    goTo(session, move);
-    for (const step of move.taken) session.apply(step);
-  }
+  for (const move of moves) if (!makeMove(session, move)) break;
   if (moves.length === 0 && before.steps < session.view.steps) goTo(session, before);
   // The steps of the other branches are in their actions.
   for (const { id, current } of session.branches()) if (!current) session.deleteBranch(id);
+}
+
+/**
+ * @param {Session} session
+ * @param {Move} move
+ * @returns {boolean} false if it doesn't fit the run, as in a file that is damaged or replays differently
+ */
+function makeMove(session, move) {
+  goTo(session, move);
+  return session.view.steps === move.steps && move.taken.every((step) => session.apply(step) === undefined);
 }
 
 /**
