@@ -1,4 +1,4 @@
-// Saves the session shortly after each change, before another run replaces it, and when the page is closed. No action
+// Saves the session shortly after each change, before another run replaces it, and when the page is left. No action
 // waits for that.
 //
 // Each tab keeps its own run, whatever it is, and a reload or Back opens it again. For later visits the browser keeps
@@ -36,7 +36,8 @@ export class Autosave {
   #runId = 0;
   /** The session's `editCount` when it was saved last. */
   #savedEdits = 0;
-  #savedMoment = '';
+  /** Which run was saved last, after how many changes, and for which entry of the history. */
+  #savedVersion = '';
   /** Whether the browser's storage follows this run, even if only time passes in it. */
   #isKept = false;
   #hasReportedError = false;
@@ -120,14 +121,14 @@ export class Autosave {
     return result;
   }
 
-  /** Saves the session if its run has changed or moved. */
+  /** Saves the session if the user has changed it. Where its run is in time can wait until the page is left. */
   saveIfChanged() {
-    if (this.#moment !== this.#savedMoment) this.save();
+    if (this.#version !== this.#savedVersion) this.save();
   }
 
-  get #moment() {
-    const { runId, editCount, view } = this.#app.session;
-    return [this.#entryId(), runId, editCount, view.timeline.branch, view.steps, view.now].join(' ');
+  get #version() {
+    const { runId, editCount } = this.#app.session;
+    return [this.#entryId(), runId, editCount].join(' ');
   }
 
   save() {
@@ -135,7 +136,7 @@ export class Autosave {
     if (session.failure || session.isTravelling) return;
     const isNewEdit = session.editCount !== this.#savedEdits;
     this.#isKept ||= isNewEdit;
-    this.#savedMoment = this.#moment;
+    this.#savedVersion = this.#version;
     this.#savedEdits = session.editCount;
     this.latest = this.#page.save();
     const json = serialize(this.latest);
@@ -151,7 +152,6 @@ export class Autosave {
 
   start() {
     setInterval(() => this.saveIfChanged(), SAVE_EVERY);
-    // The picture or the scene may have changed without the run.
     addEventListener('pagehide', () => this.save());
     document.addEventListener('visibilitychange', () => document.hidden && this.save());
   }

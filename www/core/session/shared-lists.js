@@ -42,15 +42,25 @@ export function itemsIn(items, ranges) {
 export class SharedLists {
   /** @type {Map<T, number>} */
   #indexes = new Map();
+  /** The items of all lists so far. @type {T[]} */
+  items = [];
 
   /** @param {readonly T[]} list */
   add(list) {
-    for (const item of list) if (!this.#indexes.has(item)) this.#indexes.set(item, this.#indexes.size);
-    return toRanges(list.map((item) => /** @type {number} */ (this.#indexes.get(item))));
+    let index = -1;
+    return toRanges(
+      list.map((item) => {
+        // Most items follow the one before them, and that is much quicker to check than the map.
+        index = this.items[index + 1] === item ? index + 1 : this.#indexOf(item);
+        return index;
+      }),
+    );
   }
 
-  /** The items of all lists so far. */
-  get items() {
-    return [...this.#indexes.keys()];
+  /** @param {T} item which is added if it is new */
+  #indexOf(item) {
+    const index = this.#indexes.get(item) ?? this.items.push(item) - 1;
+    this.#indexes.set(item, index);
+    return index;
   }
 }
