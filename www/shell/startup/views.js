@@ -14,6 +14,7 @@ import { findHeader, showTitle } from './header.js';
 import { introduceScenarios } from './introduction.js';
 import { moreMenu, shareMenu } from './menus.js';
 import { Place, keepInAddress } from './place.js';
+import { ShippedStory } from './shipped-story.js';
 import { LECTURE_OPTIONS, openScene } from './stage-page.js';
 import { goToUntoldScene } from './untold-scene.js';
 import { LiveScenes } from '../../views/story/live-scenes.js';
@@ -40,6 +41,7 @@ export class Views {
   #app;
   #stage;
   #scenes;
+  #shipped;
   /** Those that have been open. @type {Map<ViewName, Promise<{ setVisible(isVisible: boolean): unknown } | void>>} */
   #views = new Map();
   /** Break it, once it has loaded. It translates the titles that it gives. @type {{ runTitle?: string } | undefined} */
@@ -68,6 +70,7 @@ export class Views {
     this.#app = app;
     this.#stage = stage;
     this.#scenes = new LiveScenes(app);
+    this.#shipped = new ShippedStory(this.#scenes, stage);
     if (!stage.scenes) {
       stage.setVisible(false);
       stage.open(this.#scenes);
@@ -391,19 +394,6 @@ export class Views {
     else this.#app.setFeedback(this.#app.defaultPlace, this.#texts.noQuestion);
   }
 
-  /** The name of the shipped story, if the branch on screen is that story as it was written. */
-  get #unchangedStory() {
-    const { session } = this.#app;
-    return session.origin.story && session.isUnchanged ? session.origin.story : undefined;
-  }
-
-  /** That name, if the stage shows one of the story's scenes. Only `say` lines give scenes numbers that last. */
-  get #storyOnStage() {
-    const { names, current, isOutdated } = this.#scenes;
-    const showsScene = this.#stage.isVisible && !isOutdated && names.length > 0 && current?.hasLines;
-    return showsScene ? this.#unchangedStory : undefined;
-  }
-
   async #embed() {
     const [{ openEmbed, ownScenario }] = await Promise.all([
       import('../../core/dialogs/embed.js').then(withTexts),
@@ -414,8 +404,8 @@ export class Views {
     const recording = { epoch: session.vocabulary.epoch, scenes: current ? [...earlier, current] : [] };
     const hasQuestions = session.outline.questions.length > 0;
     // The attribute `scene` names the end of a scene, so a moment inside one needs the text of the run.
-    const story = this.#pausedEvent === undefined ? this.#storyOnStage : undefined;
-    const endsScene = this.#pausedEvent === undefined && this.#stage.isVisible;
+    const story = this.#shipped.pausedEvent === undefined ? this.#shipped.nameOnStage : undefined;
+    const endsScene = this.#shipped.pausedEvent === undefined && this.#stage.isVisible;
     const scenario = ownScenario(session, endsScene ? this.#scenes : undefined);
     const moment = { story, scene: id, ...scenario, hasQuestions, recording, hidden: this.#stage.hidden };
     openEmbed(find('dialogs'), this.#stage.isVisible ? this.#page : undefined, moment, this.#app.language);
@@ -427,32 +417,10 @@ export class Views {
    * @returns {import('./dialogs/links.js').Shared}
    */
   get shared() {
-    return { scenes: this.#scenes, stage: this.#stage, shipped: this.#shippedMoment };
-  }
-
-  /**
-   * The moment on screen, if a link to a shipped story shows the same.
-   *
-   * @returns {import('./dialogs/links.js').ShippedMoment | undefined}
-   */
-  get #shippedMoment() {
-    const { session, player } = this.#app;
-    if (this.#lecture && this.#current === 'stage') {
-      const scene = this.#lecture.shippedScene;
-      return scene && { ...scene, event: this.#pausedEvent };
-    }
-    const onStage = this.#current === 'lab' ? undefined : this.#storyOnStage;
-    if (onStage) return { story: onStage, scene: this.#scenes.id, event: this.#pausedEvent };
-
-    // A task may show its solution, and a comparison has further clusters.
-    const story = session.outline.task === undefined && !player.comparison ? this.#unchangedStory : undefined;
-    return story ? player.readNow(({ view }) => ({ story, time: view.now, event: view.steps })) : undefined;
-  }
-
-  /** The number of the event at which the reader has paused inside a scene. */
-  get #pausedEvent() {
-    const { playState, isMoving, frame } = this.#stage;
-    return playState.isPaused && isMoving ? frame?.step : undefined;
+    const view = this.#current;
+    const lecture = view === 'stage' ? this.#lecture : undefined;
+    const shipped = this.#shipped.momentOnScreen({ isInLab: view === 'lab', lecture });
+    return { scenes: this.#scenes, stage: this.#stage, shipped };
   }
 
   async #showQrCode() {
@@ -524,9 +492,9 @@ export class Views {
     const isFrontPage = this.#frontPage?.isOpen ?? false;
     const { origin, view: moment } = this.#app.session;
     const name = origin.story;
-    const scene = this.#storyOnStage && this.#scenes.id;
-    const event = scene && this.#pausedEvent?.toString();
-    // An address tells neither of other branches, nor of scenes that lie ahead, nor where a pause has left each message.
+    const scene = this.#shipped.nameOnStage && this.#scenes.id;
+    const event = scene && this.#shipped.pausedEvent?.toString();
+    // An address can't tell of other branches, of scenes that lie ahead, or where a pause has left each message.
     const namesScene = scene !== undefined && !this.#scenes.upcoming && !this.#stage.playState.isPaused;
     const isUnchanged = moment.timeline.branches === 1 && (isFrontPage ? !this.#frontPage?.isChanged : namesScene);
     // The address of Break it names a story, but not the front page's run.

@@ -51,8 +51,9 @@ export class Transitions {
       if (!current || current === this.#display.scene) return;
       this.#showScene(current, { isFinished: isFinished || isSeek, isAction });
     };
-    if (!live || !isSeek) showScene();
-    else {
+    if (!live || !isSeek) {
+      showScene();
+    } else {
       live.keepMoment(() => {
         showScene();
         this.#showSoughtStep(seekTarget);
@@ -73,7 +74,7 @@ export class Transitions {
       this.#playback.pauseNow();
       this.#playhead.showPosition(picture);
     });
-    // As before, Play shows the rest of an action's consequences, and then stops.
+    // Play then shows the rest of an action's consequences, and stops after them.
     if (!this.#player.isSettled) this.#playback.followAction();
   }
 
