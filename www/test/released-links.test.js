@@ -6,7 +6,6 @@ import { test } from 'node:test';
 import { Session } from '../core/session/session.js';
 import { encodeLink, readPastedText } from '../core/session/share-link.js';
 import { Playground, openText, wasm } from './packages.js';
-import { releasedFiles } from './released-files.js';
 
 const RELEASED = new URL('../../tests/released/', import.meta.url);
 const FOLDERS = readdirSync(RELEASED)

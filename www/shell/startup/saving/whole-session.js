@@ -1,5 +1,5 @@
-// Takes the session on screen as one value, and puts such a value back. A reload, Back, a later visit, a file, a link and
-// the Undo of a replaced run all go through here; see core/session/saved-session.js.
+// Takes the session on screen as one value, and puts such a value back. A reload, Back, a later visit, a file, a link
+// and the Undo of a replaced run all go through here; see core/session/saved-session.js.
 
 import { readSessionText, writeSessionText } from '../../../core/session/session-text.js';
 import { isAccepted, refused } from '../../../core/session/result.js';
