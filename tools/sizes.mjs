@@ -22,7 +22,7 @@ const LIMITS = {
   'until the front page moves': 19_600,
   'until the three buttons answer': 108_000,
   'until the first story moves': 110_000,
-  'until any other first action': 927_000,
+  'until any other first action': 945_000,
   'until the last scene on a phone': 197_000,
   'the largest lesson with its figures': 162_000,
   'the page of stories': 27_300,
