@@ -8,6 +8,7 @@ import {
   copyLink,
   openPage,
   openPaused,
+  openScenarioText,
   openSection,
   openShareDialog,
   press,
@@ -37,6 +38,12 @@ async function expectSameAfterReload(page) {
   await page.reload();
   await waitUntilReady(page);
   await expect.poll(() => readPage(page)).toEqual(before);
+}
+
+/** Back loads the page again. */
+async function loadBy(page, action) {
+  await Promise.all([page.waitForEvent('load'), action()]);
+  await waitUntilReady(page);
 }
 
 const dropMessage = (page) =>
@@ -76,6 +83,44 @@ test('a rewound comparison keeps its future and its other cluster', { tag: '@fir
   await openPage(page, '?show=sessions');
   await expect(page.locator('.column-title:visible')).toHaveCount(2);
   expect(await readPage(page)).toEqual(before);
+
+  await (await openSection(page, 'Cluster')).getByLabel('Compare with').selectOption('');
+  await expect(page.locator('.column-title')).toHaveCount(0);
+  await button(page.locator('.notice'), 'Undo').click();
+  await expect.poll(() => readPage(page)).toEqual(before);
+});
+
+test('Back leads to work that the front page, Break it or a lecture has replaced', async ({ page }) => {
+  const expectBackToWork = async (replace) => {
+    await barButton(page, 'write').click();
+    await expect(barButton(page, 'undo')).toBeEnabled();
+    const { undo } = await readPage(page);
+    await replace();
+    await loadBy(page, () => page.goBack());
+    expect((await readPage(page)).undo).toBe(undo);
+  };
+  const waitForNotice = () => expect(page.locator('.notice')).toBeVisible();
+
+  await openPage(page);
+  await expectBackToWork(() => chooseInBar(page, 'Start over').then(waitForNotice));
+
+  await openPage(page, '?view=break&mode=hand');
+  await page.getByRole('switch', { name: 'Vote only for an up-to-date log' }).click();
+  await page.reload();
+  await waitUntilReady(page);
+  const mode = page.locator('.break-side select').last();
+  await expect(mode).toHaveValue('hand');
+  await expectBackToWork(async () => {
+    await mode.selectOption('fuzz');
+    await page.getByRole('switch', { checked: true }).first().click();
+    await waitForNotice();
+  });
+
+  await openPage(page, '?story=election&scene=5');
+  await expectBackToWork(async () => {
+    await openScenarioText(page, 'title = "Mine"\n[[part]]\nscenario = "partition"');
+    await expect(page.locator('html')).toHaveAttribute('data-lecture');
+  });
 });
 
 test('an unchanged story has a short link in the ring, too', async ({ page }) => {
@@ -122,7 +167,7 @@ test('a new size, a file and Start over can all be undone, and an empty file rep
   await expect(notice).toBeVisible();
   await page.reload();
   await waitUntilReady(page);
-  await undo(() => Promise.all([page.waitForEvent('load'), page.goBack()]).then(() => waitUntilReady(page)));
+  await undo(() => loadBy(page, () => barButton(page, 'undo').click()));
 });
 
 test('Break it keeps its verdict and its count of lost writes', async ({ page }) => {

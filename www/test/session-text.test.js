@@ -106,6 +106,7 @@ test('if only its scenario can be used, a file opens with that and says why', as
   const { text } = (await runWithTwoBranches(t)).whole.writeFile();
   for (const [changed, warning] of [
     [text.replace('crash n1', 'crash n2'), /was edited after it was saved/],
+    [text.slice(0, text.indexOf('opens_at')), /has no script/],
     [text.slice(0, -50), /damaged or cut off/],
     [text.replace('{"format":2', '{"format":3'), /a newer version/],
   ]) {

@@ -78,7 +78,7 @@ test('a changed story is the same run after a reload, and from its link', async 
   const text = session.script();
   assert.match(session.scriptPosition.failed, /`expect up n1` does not hold/);
   const { failed } = session.scriptPosition;
-  await Session.withResults(session).open({ run: { tree: session.query((core) => core.save()) } });
+  await Session.withResults(session).open({ run: { tree: session.saveTree() } });
   assert.equal(session.scriptPosition.failed, failed);
   assert.deepEqual([session.view.hash, session.script()], [hash, text]);
   assert.equal(await session.open(text), undefined);

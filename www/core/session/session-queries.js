@@ -202,6 +202,11 @@ export class SessionQueries {
     return this.query((core) => core.goal());
   }
 
+  /** The run with all its branches. */
+  saveTree() {
+    return /** @type {import('./saved-session.js').SavedTree} */ (this.query((core) => core.save()));
+  }
+
   /** The current branch as a scenario, and which of its lines are steps of the user. */
   saveBranch() {
     return { text: this.script(), byHand: toRanges(this.query((core) => core.lines_by_hand()) ?? []) };

@@ -50,10 +50,11 @@ export function readSessionText(wasm, text, tag) {
     // It may be a lecture. Otherwise the attempt to open it tells where its error is.
     return { session: scenarioAlone };
   }
-  if (hasNothingToRun(entries.map(([name]) => name))) return { error: texts.nothingToRun };
+  const names = entries.map(([name]) => name);
+  if (hasNothingToRun(names)) return { error: texts.nothingToRun };
 
   const json = SESSION_LINE.exec(text)?.[1];
-  if (json === undefined) return { session: scenarioAlone };
+  if (json === undefined) return { session: scenarioAlone, warning: lacksScript(names) ? texts.noScript : undefined };
   const session = deserialize(json);
   if (typeof session === 'string') return { session: scenarioAlone, warning: texts.onlyStory[session] };
   const isEdited = session.scenarioSum !== checksum(JSON.stringify(entries));
@@ -61,10 +62,15 @@ export function readSessionText(wasm, text, tag) {
   return { session: session.run.tree ? session : { ...session, run: { ...session.run, text } } };
 }
 
-/** @param {string[]} names of a scenario's entries */
+/**
+ * The app writes `format` into every file, and `traffic` into those without a script. A person may write neither.
+ *
+ * @param {string[]} names of a scenario's entries
+ */
+const lacksScript = (names) => names.includes('format') && !names.includes('script') && !names.includes('traffic');
+
+/** @param {string[]} names */
 function hasNothingToRun(names) {
-  // The app writes `traffic` into every run that has no script, so this file has lost its end.
-  const isCutOff = ['format', 'opens_hash'].every((name) => names.includes(name));
-  if (isCutOff && !names.includes('script') && !names.includes('traffic')) return true;
-  return names.every((name) => DESCRIPTIONS.includes(name));
+  const isCutOffRun = names.includes('opens_hash') && lacksScript(names);
+  return isCutOffRun || names.every((name) => DESCRIPTIONS.includes(name));
 }

@@ -8,6 +8,7 @@ import { randomId } from './random-id.js';
  * @typedef {object} Entry the state of an entry
  * @property {string} id begins with the time at which it was made
  * @property {boolean} isFresh whether its address alone opens what it shows
+ * @property {boolean} [hasReplacedRun] whether Undo leads to the entry before it, until the user acts
  */
 
 /**

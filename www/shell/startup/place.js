@@ -1,8 +1,8 @@
 // Keeps the address up to date with the run and its view.
 //
-// Opening a view or a run adds an entry to the browser's history, and a change of the scene replaces it. Back loads the
-// page again, which opens the run that the tab has kept for that entry. So there is one way to reach a place, and not
-// two.
+// Opening a view, a lecture or a run adds an entry to the browser's history, and a change of the scene replaces it.
+// Back loads the page again, which opens the run that the tab has kept for that entry. So there is one way to reach a
+// place, and not two.
 
 import { writeSettings } from '../../core/session/url-options.js';
 import {
@@ -46,6 +46,8 @@ export class Place {
   #runId;
   #view = root.dataset.view;
   #isLeaving = false;
+  /** Whether the run that is being replaced has work in it, to which Back must lead. */
+  isLeavingWork = false;
   /** Saves the run under its entry. */
   save = () => {};
 
@@ -102,10 +104,7 @@ export class Place {
    * @param {Element | null} dialog
    */
   addDialog(option, dialog) {
-    if (!new URLSearchParams(location.search).has(option)) {
-      this.save();
-      this.#push(withOptions(location.href, { [option]: '1' }));
-    }
+    if (!new URLSearchParams(location.search).has(option)) this.addEntry({ [option]: '1' });
     dialog?.addEventListener('close', () => {
       replaceOptions({ [option]: undefined });
       this.#app.update();
@@ -113,9 +112,32 @@ export class Place {
     this.#app.update();
   }
 
-  /** @param {URL} url */
-  #push(url) {
-    const entry = newEntry();
+  /**
+   * Leaves what is on screen in the history.
+   *
+   * @param {import('../../core/widgets/address.js').Options} options of the new entry
+   */
+  addEntry(options) {
+    this.save();
+    this.#push(withOptions(location.href, options));
+  }
+
+  /**
+   * Changes the view of this entry. The caller must show it at once.
+   *
+   * @param {string} view
+   */
+  replaceView(view) {
+    this.#view = view;
+    replaceOptions({ view });
+  }
+
+  /**
+   * @param {URL} url
+   * @param {{ hasReplacedRun?: boolean }} [state]
+   */
+  #push(url, state) {
+    const entry = { ...newEntry(), ...state };
     this.#id = entry.id;
     history.pushState(entry, '', url);
   }
@@ -126,19 +148,21 @@ export class Place {
     const { view, isFrontPage, story, isFresh } = this.#describe();
     let url = new URL(location.href);
     if (view !== this.#view) {
-      this.save();
-      this.#push(
-        (url = withOptions(url, { view: isFrontPage && view === 'stage' ? undefined : view, bug: undefined })),
-      );
+      this.addEntry({ view: isFrontPage && view === 'stage' ? undefined : view, bug: undefined, mode: undefined });
+      url = new URL(location.href);
     }
-    // A lecture and Break it open one run after the other, and their address stays.
-    const isOtherRun = runId !== this.#runId && !isFrontPage && !root.dataset.lecture && view !== 'break';
-    if (isOtherRun) {
-      const lasting = LASTING.map((name) => [name, url.searchParams.get(name) ?? undefined]);
-      url = withOptions(pageUrl(), { ...Object.fromEntries(lasting), view });
-      if (scenario.lines.length === 0) writeSettings(url, settings);
-      this.#push(url);
-    } else if (runId !== this.#runId) url.hash = '';
+    if (runId !== this.#runId) {
+      // The front page, a lecture and Break it open one run after the other, and their address stays.
+      const keepsAddress = isFrontPage || root.dataset.lecture || view === 'break';
+      url.hash = '';
+      if (!keepsAddress) {
+        const lasting = LASTING.map((name) => [name, url.searchParams.get(name) ?? undefined]);
+        url = withOptions(pageUrl(), { ...Object.fromEntries(lasting), view });
+        if (scenario.lines.length === 0) writeSettings(url, settings);
+      }
+      if (!keepsAddress || this.isLeavingWork) this.#push(url, { hasReplacedRun: true });
+      this.isLeavingWork = false;
+    }
 
     // Break it keeps its address from run to run, but that must not name a story that it has left.
     if (view === 'break' && runId !== this.#runId && !story)
@@ -151,6 +175,6 @@ export class Place {
 
     this.#runId = runId;
     this.#view = view;
-    replaceAddress(url, { id: this.#id, isFresh });
+    replaceAddress(url, { ...currentEntry(), id: this.#id, isFresh });
   }
 }

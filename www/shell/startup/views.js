@@ -1,8 +1,7 @@
 // The three views of a run: the stage for everybody, the Lab with all instruments, and Break it.
 
 import { fileTexts } from '../../core/model/texts/files.js';
-import { editScenario } from '../../core/session/edit-scenario.js';
-import { restart } from '../../core/session/restart.js';
+import { WITHOUT_MOMENT, editScenario } from '../../core/session/edit-scenario.js';
 import { fetchScenario } from '../../core/session/shipped-scenarios.js';
 import { hasTypedLogs } from '../../core/session/typed-logs.js';
 import { isNewer } from '../../core/model/formats.js';
@@ -254,6 +253,9 @@ export class Views {
       import('../../teaching/lecture/present.js').then(withTexts),
       loadLateStyles(),
     ]);
+    // Back leads to the run, or to the editor. A change of the view adds that entry by itself.
+    const leavesRun = this.#current === 'stage' && document.documentElement.dataset.ready && !this.#lecture;
+    if (leavesRun) this.place.addEntry({ show: undefined });
     await this.#show('stage');
     const file = text ?? (name ? await fetchLecture(name, this.#app.language.tag) : undefined);
     if (isNewerLecture(file, this.#app.session.wasm))
@@ -326,6 +328,8 @@ export class Views {
   async #showComparison() {
     await this.#stage.whenReady();
     if (this.#stage.isVisible) this.#stage.playback.pauseNow();
+    // The session has its entry in the history already.
+    this.place.replaceView('lab');
     await this.#show('lab');
     this.#app.show('picture', { name: 'ring' });
   }
@@ -465,9 +469,16 @@ export class Views {
     const { session } = this.#app;
     if (this.#frontPage?.isOpen) await this.#frontPage.startOver(this.#scenes, frontPageRun);
     else if (session.origin.story) await this.#openStory(session.origin.story);
-    else if (session.scenario.lines.length === 0) await restart(this.#app);
-    else if (this.#stage.isVisible) await this.#stage.navigation.showScene();
-    else await this.#app.seekStep(0);
+    else if (session.scenario.lines.length === 0)
+      await (await import('../../core/session/restart.js')).restart(this.#app);
+    else await this.#reopenScenario();
+  }
+
+  /** Opens the scenario from which this session came, at its start. */
+  #reopenScenario() {
+    const { session } = this.#app;
+    const { scenarios } = session.saveTree();
+    return this.#app.open('open', editScenario(session.wasm, scenarios[0], WITHOUT_MOMENT), { isPaused: true });
   }
 
   get #title() {

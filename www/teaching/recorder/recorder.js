@@ -11,6 +11,7 @@ import {
   storageNotice,
   watchOtherTabs,
 } from '../../core/drafts/controls.js';
+import { fileTexts } from '../../core/model/texts/files.js';
 import { headingOf } from '../../core/session/menus.js';
 import { Session } from '../../core/session/session.js';
 import { loadWasm } from '../../core/session/wasm.js';
@@ -236,6 +237,7 @@ class Recorder {
       const { story, text, error, warning } = (await askForStory(this.#root, this.#language.tag, this.#drafts)) ?? {};
       if (story) await this.#draft.open(story);
       if (text === undefined) return error;
+      if (text.trim() === '') return fileTexts(this.#language.tag).file.nothingToRun;
       const isOpen = await this.#draft.openFile(text);
       return isOpen ? (warning ?? this.#draft.stepWarning) : this.#words.another.notRecorded;
     });

@@ -25,6 +25,8 @@ import { breakTexts } from './texts.js';
 
 /** @type {Mode[]} */
 const MODES = [...METHODS, 'hand'];
+/** @type {Mode} */
+const DEFAULT_MODE = 'fuzz';
 
 /**
  * @param {App} app
@@ -44,7 +46,7 @@ class BreakView {
   #search;
   #runChooser;
   /** @type {Mode} */
-  #mode = 'fuzz';
+  #mode = DEFAULT_MODE;
   /** Whether a rule stays off when the next one is switched off. */
   #allowsSeveral = false;
   /**
@@ -104,12 +106,15 @@ class BreakView {
     const { session } = this.#app;
     // Once the page is ready, the visitor comes from another view, whose run stays.
     const query = new URLSearchParams(document.documentElement.dataset.ready ? '' : location.search);
+    const mode = MODES.find((name) => name === query.get('mode'));
+    if (mode) this.#choose(mode);
     const names = (query.get('bug') ?? '').split(' ').filter(Boolean);
     const named = this.#rules.filter(({ name }) => names.includes(name));
     // A cluster runs one protocol, so bugs of other protocols than the first one's are left out.
     const off = named.filter(({ protocol }) => protocol === named[0].protocol);
     const hasRun = session.scenario.lines.length > 0 || !session.isUnchanged;
-    const isOfAddress = location.hash.startsWith('#v') || off.every(({ name }) => session.activeBugs.includes(name));
+    const isBrought = location.hash.startsWith('#v') || session.origin.stage !== undefined;
+    const isOfAddress = isBrought || off.every(({ name }) => session.activeBugs.includes(name));
     if (off.length > 0 && !(hasRun && isOfAddress)) this.#switchTo(off);
     else this.#adoptRun();
     const unknown = names.find((name) => name !== 'none' && !named.some((rule) => rule.name === name));
@@ -195,6 +200,7 @@ class BreakView {
   #choose(mode) {
     const search = this.#search;
     this.#mode = mode;
+    replaceOptions({ mode: mode === DEFAULT_MODE ? undefined : mode });
     if (mode !== 'hand') search.method = mode;
     if (mode === 'here') this.#page.stage.playback.pauseNow();
     if (search.rules.length > 0) search.suggestBounds(search.rules[search.rules.length - 1]);

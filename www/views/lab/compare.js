@@ -24,12 +24,25 @@ import { labTexts } from './texts/lab.js';
 export async function compare(app, protocols) {
   const { session, player } = app;
   const hasOthers = protocols.some((name) => name !== session.vocabulary.protocol);
-  if (!hasOthers) return Comparison.start(app, []);
+  if (!hasOthers) return endComparison(app);
   if (!(await restart(app, spareLeaders(session)))) return;
   Comparison.start(app, protocols);
   // New clusters have nothing to compare until time runs, so a pause of the previous run does not carry over.
   if (prefersStillness()) player.rest();
   else player.play();
+}
+
+/**
+ * The first cluster goes on as a run of its own, so that Undo and Back lead to the comparison.
+ *
+ * @param {App} app
+ */
+async function endComparison(app) {
+  const { session, player } = app;
+  if (!player.comparison) return;
+  const tree = player.readNow(() => session.saveTree());
+  await app.openSaved('header', { run: { tree } }, { isPaused: !player.isPlaying });
+  player.comparison?.close();
 }
 
 export class ComparedColumns {

@@ -34,6 +34,7 @@ export const fileTexts = defineMessages('files', {
     errorInFile: '“{file}”: {error}',
     nothingToRun:
       'There is nothing to run: the story has no script, and may be empty or cut off. Copy or download it again.',
+    noScript: 'This story has no script. If it should have one, the file is cut off.',
     /** A file or a link has a story, and after it the rest of a session. */
     onlyStory: {
       damaged: 'Only the version that was on screen has opened, because the rest of the session is damaged or cut off.',

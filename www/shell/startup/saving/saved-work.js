@@ -3,6 +3,7 @@
 import { fileTexts } from '../../../core/model/texts/files.js';
 import { Autosave, AutosaveStore } from '../../../core/session/autosave.js';
 import { isAccepted, messageOf } from '../../../core/session/result.js';
+import { currentEntry, replaceAddress } from '../../../core/widgets/address.js';
 import { Notice } from './notice.js';
 import { storageOfEntry } from './tab-storage.js';
 import { WholeSession } from './whole-session.js';
@@ -19,7 +20,7 @@ export class SavedWork {
   #app;
   #place;
   #notice;
-  /** The latest last. @type {SavedSession[]} */
+  /** The latest last. @type {{ saved: SavedSession, view?: string }[]} */
   #replaced = [];
   #isUndoing = false;
   whole;
@@ -28,7 +29,7 @@ export class SavedWork {
   /**
    * @param {import('../../../views/story/live-scenes.js').LiveScenes} scenes
    * @param {import('../../../views/story/player.js').StoryPlayer} stage
-   * @param {{ id?: string, save: () => void }} place the entry of the tab's history; see ../place.js
+   * @param {{ id?: string, save: () => void, isLeavingWork: boolean }} place see ../place.js
    */
   constructor(scenes, stage, place) {
     const { app } = scenes;
@@ -54,8 +55,13 @@ export class SavedWork {
     this.autosave.start();
     this.#place.save = () => this.autosave.save();
     session.onReplace = () => this.#keepReplacedRun();
-    // From the first action on, Undo is about the new run. The replaced one stays in the tab's history.
-    session.subscribe(() => session.editCount > 0 && this.#withdrawOffer());
+    // A reload has emptied the list, but the tab's history still has the replaced run.
+    const canGoBack = currentEntry()?.hasReplacedRun && !this.#app.player.canUndo;
+    if (canGoBack) this.#app.undoReplacement = () => history.back();
+    session.subscribe(() => {
+      // From the first action on, Undo is about the new run. The replaced one stays in the tab's history.
+      if (session.editCount > 0) this.#withdrawOffer();
+    });
   }
 
   /**
@@ -100,29 +106,38 @@ export class SavedWork {
     const isWork = session.editCount > 0 || !session.isUnchanged || session.view.timeline.branches > 1;
     const { latest } = this.autosave;
     if (!latest || (isOpenedByApp && !isWork)) return;
-    this.#replaced = [...this.#replaced, latest].slice(-MAX_REPLACED);
+    this.#place.isLeavingWork = isWork;
+    this.#replaced = [...this.#replaced, { saved: latest, view: root.dataset.view }].slice(-MAX_REPLACED);
     this.#app.undoReplacement = () => void this.#app.load(() => this.#undo());
     this.#notice.offer(this.#texts.replaced, { label: this.#texts.undo, run: this.#app.undoReplacement });
   }
 
   #withdrawOffer() {
+    this.#forgetReplacementInHistory();
     if (!this.#app.undoReplacement) return;
     this.#replaced = [];
     this.#app.undoReplacement = undefined;
     this.#notice.withdraw();
   }
 
+  #forgetReplacementInHistory() {
+    const entry = currentEntry();
+    if (entry?.hasReplacedRun) replaceAddress(new URL(location.href), { ...entry, hasReplacedRun: false });
+  }
+
   async #undo() {
-    const saved = this.#replaced.at(-1);
+    const { saved, view } = this.#replaced.at(-1) ?? {};
     if (!saved || this.#isUndoing) return;
     this.#isUndoing = true;
     const result = await this.whole.restore(saved).finally(() => (this.#isUndoing = false));
     if (result.status !== 'done') return this.#app.setFeedback(this.#app.defaultPlace, messageOf(result));
 
     this.#replaced.pop();
+    this.#forgetReplacementInHistory();
     this.#notice.withdraw();
     // The actions of the restored run come before those that have replaced a still earlier one.
     if (this.#replaced.length === 0 || this.#app.player.canUndo) this.#withdrawOffer();
+    if (view === 'stage' && root.dataset.view === 'lab' && !saved.comparison) this.#app.show('stage');
     this.#showComparison(result);
   }
 }

@@ -31,12 +31,9 @@ export class WholeSession {
   /** @returns {SavedSession} */
   save() {
     const { session, player } = this.#app;
-    const tree = /** @type {import('../../../core/session/saved-session.js').SavedTree} */ (
-      session.query((core) => core.save())
-    );
     const branches = session.branches().map(({ name }) => name);
     return {
-      run: { tree },
+      run: { tree: session.saveTree() },
       story: session.origin.story,
       stage: this.#scenes.save(this.#stillPicture),
       clock: player.now,

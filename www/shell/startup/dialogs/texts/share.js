@@ -30,7 +30,7 @@ export const shareTexts = defineMessages('share-dialogs', {
     submit: 'Open',
     browse: 'Open a file…',
     fileField: 'A story file',
-    effect: 'This replaces the current run, which Undo brings back.',
+    effect: 'This replaces the current run.',
     check: 'Check a history…',
     empty: 'Paste a story or a link first.',
     errorLine: 'The line with the error',
