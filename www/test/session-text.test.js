@@ -1,6 +1,7 @@
 // Files and links: a scenario, and a last line with the rest of the session.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { decodeText } from '../core/model/decode-text.js';
 import { deserialize, serialize } from '../core/session/saved-session.js';
@@ -142,6 +143,23 @@ test('every scenario that a release has stored opens at the same moment as it do
     assert.equal((await page.whole.openText(text)).status, 'done', release);
     assert.deepEqual([page.session.view.hash, page.session.view.now], [hash, now], release);
   }
+});
+
+// Never write these two files anew: users have files like them.
+test('files with a session of format 2 keep their meaning', async (t) => {
+  const read = (name) => readFileSync(new URL(`../../tests/golden/session-of-a-${name}.toml`, import.meta.url), 'utf8');
+  const story = await openInNewPage(t, read('story'));
+  const shown = [story.scenes.number, story.stage.sentence, story.session.view.hash];
+  assert.deepEqual(shown, [5, 'n4 votes for n1 in term 1.', 'f4aac95498dc1bde']);
+  story.app.run('undo');
+  await settle(story);
+  assert.deepEqual([story.scenes.number, story.scenes.isScripted], [3, true]);
+
+  const { app } = await openInNewPage(t, read('comparison'), inRing);
+  app.switchBranch(1);
+  await app.seekTime(900_000);
+  const hashes = app.player.allSessions.map(({ view }) => view.hash);
+  assert.deepEqual(hashes, ['2d5540f06cd38f32', 'd19bfc2a7609e50f']);
 });
 
 test('a tree that replays differently opens as far as it can, and says so', async (t) => {
