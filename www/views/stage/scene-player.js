@@ -196,8 +196,9 @@ export class ScenePlayer {
    * @param {Look} [how.look]
    * @param {boolean} [how.continuesPicture] whether the messages of the first frame start where they are on screen,
    *   if that frame is the one on screen
+   * @param {Position} [how.position] the picture to show first; see `showPosition`
    */
-  show(frames, epochWord, { isFinished = false, look = {}, continuesPicture = false } = {}) {
+  show(frames, epochWord, { isFinished = false, look = {}, continuesPicture = false, position } = {}) {
     const startsOnScreen = this.frame?.step === frames[0].step;
     this.#carried = continuesPicture && startsOnScreen ? this.#sharesOfFrame() : undefined;
     this.#frames = frames;
@@ -210,7 +211,8 @@ export class ScenePlayer {
     this.#time = skipsMotion ? duration : Math.min(look.startsAt ?? 0, duration);
     // A steady scene has no lead-in, so its first step shows at its very start.
     const skipsFirstFrame = this.#time === 0 && this.#stage.index > 0;
-    if (this.#isFrozen && skipsFirstFrame) this.showFrame(0);
+    if (position) this.showPosition(position);
+    else if (this.#isFrozen && skipsFirstFrame) this.showFrame(0);
     else this.draw();
     this.#showTable();
   }

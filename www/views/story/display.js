@@ -97,8 +97,9 @@ export class SceneDisplay {
    * @param {string} how.epoch `term` in Raft
    * @param {boolean} how.isFinished whether to show its end at once
    * @param {number} how.readingTime for how many milliseconds the words on screen must stay
+   * @param {import('../stage/position.js').Position} [how.position] the picture to show in place of its start or end
    */
-  show(scene, { number, earlier, epoch, isFinished, readingTime }) {
+  show(scene, { number, earlier, epoch, isFinished, readingTime, position }) {
     const continuesPicture = !isFinished && this.motion.frame?.step === scene.frames[0].step;
     this.scene = scene;
     this.#number = number;
@@ -111,7 +112,7 @@ export class SceneDisplay {
     const cue = isFinished ? undefined : this.#cue;
     this.isBeforeCue = cue !== undefined;
     this.#frames = scene.frames;
-    this.motion.show(this.#litFrames, epoch, { isFinished, look: this.#sceneLook, continuesPicture });
+    this.motion.show(this.#litFrames, epoch, { isFinished, look: this.#sceneLook, continuesPicture, position });
     if (cue) this.motion.cue(cue, readingTime, () => this.#reachCue());
   }
 

@@ -169,6 +169,16 @@ export class Playhead {
   showPosition(position) {
     this.#isFrameChosen = true;
     this.#display.motion.showPosition(position);
+    this.takePosition(position);
+  }
+
+  /**
+   * Like `showPosition`, for a picture that is on screen already.
+   *
+   * @param {Position} position
+   */
+  takePosition(position) {
+    this.#isFrameChosen = true;
     this.#display.matchCaptionToPicture();
     this.#display.showsEventCaption = false;
     if (position.tellsEvent) this.#events.showCaption();

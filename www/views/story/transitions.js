@@ -1,6 +1,7 @@
 // After each move of the scenes: brings the display to where they are now, and pauses or plays as that move demands.
 
 /** @typedef {import('./autoplay.js').ShownScene} ShownScene */
+/** @typedef {import('../stage/position.js').Position} Position */
 
 /**
  * Called around each scene, except for a round of heartbeats that keeps the caption of the scene before it.
@@ -37,13 +38,14 @@ export class Transitions {
    * @param {import('./source.js').Move} move
    */
   follow({ isFinished, hasUserActed, picture }) {
-    if (picture) return this.#showSavedPicture(picture);
     const { scenes, live } = this.#source;
     const { current, actionCount } = scenes;
     const seekCount = live?.seekCount ?? 0;
     const isAction = actionCount > this.#counts.actions;
     const isSeek = !isAction && seekCount > this.#counts.seeks;
     this.#counts = { actions: actionCount, seeks: seekCount };
+
+    if (live && current && picture) return live.keepMoment(() => this.#showSavedPicture(current, picture));
 
     // Read this first, because showing a scene can make the session follow the picture, away from this step.
     const seekTarget = live?.step ?? 0;
@@ -66,23 +68,25 @@ export class Transitions {
     this.#playhead.followPicture();
   }
 
-  /** @param {import('../stage/position.js').Position} picture */
-  #showSavedPicture(picture) {
-    const { live } = this.#source;
-    live?.keepMoment(() => {
-      this.follow({ isFinished: true });
-      this.#playback.pauseNow();
-      this.#playhead.showPosition(picture);
-    });
+  /**
+   * A busy picture takes long to draw, so this pauses first, and shows no other picture of the scene on the way.
+   *
+   * @param {ShownScene} scene
+   * @param {Position} position
+   */
+  #showSavedPicture(scene, position) {
+    this.#playback.pauseNow();
+    this.#showScene(scene, { isFinished: true, isAction: false, position });
+    this.#playhead.takePosition(position);
     // Play then shows the rest of an action's consequences, and stops after them.
     if (!this.#player.isSettled) this.#playback.followAction();
   }
 
   /**
    * @param {ShownScene} scene
-   * @param {{ isFinished: boolean, isAction: boolean }} how
+   * @param {{ isFinished: boolean, isAction: boolean, position?: Position }} how
    */
-  #showScene(scene, { isFinished, isAction }) {
+  #showScene(scene, { isFinished, isAction, position }) {
     const player = this.#player;
     const display = this.#display;
     const { autoplay } = this.#playback;
@@ -92,7 +96,7 @@ export class Transitions {
     if (isAction) this.#playback.followAction();
     const readingTime = autoplay.readingTimeLeft * player.speed;
     this.#playhead.enterScene();
-    display.show(scene, { number, earlier, epoch, isFinished, readingTime });
+    display.show(scene, { number, earlier, epoch, isFinished, readingTime, position });
     // Even a paused stage shows the effect of an action.
     if (isAction) this.#playback.unfreeze();
     if (!hasNewCaption) return;
