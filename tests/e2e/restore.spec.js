@@ -1,11 +1,13 @@
 // Real reloads, Back and the way back from a replaced run. www/test/restore.test.js tries far more without a browser.
 
+import { inlineElement } from '../../www/core/model/inline-element.js';
 import { expect, expectAccessible, test } from './fixtures.js';
 import {
   barButton,
   button,
   chooseInBar,
   copyLink,
+  openDocument,
   openPage,
   openPaused,
   openScenarioText,
@@ -184,6 +186,20 @@ test('Break it keeps its verdict and its count of lost writes', async ({ page })
   const guarantee = await page.locator('.broken-guarantee').textContent();
   await expectSameAfterReload(page);
   await expect(page.locator('.broken-guarantee')).toHaveText(guarantee);
+});
+
+test('a figure of a changed story has a caption about the change', async ({ page }) => {
+  await openPage(page, '?story=election&scene=3');
+  await barButton(page, 'write').click();
+  await expect(barButton(page, 'undo')).toBeEnabled();
+  const { text, lastCaption } = await page.evaluate(() => {
+    const { session } = window.raftPlayground;
+    return { text: session.script(), lastCaption: session.outline.scenes[2].sentence };
+  });
+  await openDocument(page, inlineElement(text));
+  const caption = page.locator('raft-playground .sentence');
+  await expect(caption).not.toBeEmpty();
+  await expect(caption).not.toHaveText(lastCaption);
 });
 
 test('a full storage is reported once, and the run stays', async ({ page }) => {

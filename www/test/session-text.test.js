@@ -88,6 +88,15 @@ test('after Undo, or back on its branch, a story is unchanged and has its scenes
   }
 });
 
+test('a changed story of 0.1.7 keeps its earlier scenes, and its last caption is about the action', async (t) => {
+  const page = await openInNewPage(t, textOf('election'));
+  await page.stage.navigation.goTo(3);
+  page.app.apply('caption', 'crash n2');
+  const { scenes, session, app } = await openInNewPage(t, page.session.script());
+  assert.deepEqual([scenes.all[1].sentence, app.canUndo], [session.outline.scenes[1].sentence, true]);
+  assert.match(scenes.current.sentence, /n2.* crash/);
+});
+
 test('a file is a scenario for other readers, and opens whole however an editor saves it', async (t) => {
   const page = await runWithTwoBranches(t);
   page.app.renameBranch(1, 'Zürich “1” \\n');

@@ -37,8 +37,8 @@ import { embedTexts } from './texts/embed.js';
 const fileUrl = (name) => new URL(name, location.href.replace(/[?#].*/, '')).href;
 
 /**
- * The run as an inline scenario. One that opens at a moment joins all scenes before it into one, so a story that the
- * user hasn't changed names its scene instead.
+ * The run as an inline scenario. A story that the user hasn't changed names its scene instead of a moment, so that the
+ * snippet's author can choose another.
  *
  * @param {import('../session/session.js').Session} session
  * @param {{ id: string, number: number, isScripted: boolean, current?: { sentence: string } }} [scenes] if the stage is

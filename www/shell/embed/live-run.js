@@ -6,6 +6,7 @@ import { actionWithKey } from '../../core/session/menus.js';
 import { SessionPlayer } from '../../core/session/session-player.js';
 import { isAccepted, messageOf } from '../../core/session/result.js';
 import { Session } from '../../core/session/session.js';
+import { findStepsByHand } from '../../core/session/steps-by-hand.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { windowOf } from '../../core/widgets/any-window.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
@@ -67,6 +68,8 @@ export class LiveRun {
   #firstRunId = 0;
   /** The scenario of the first run. */
   #text = '';
+  /** @type {RunSource['byHand']} */
+  #byHand;
   app;
 
   /**
@@ -88,7 +91,7 @@ export class LiveRun {
    * @throws {Error} if the run cannot be opened. Its message is English, and its `translation` is for the reader.
    */
   static async open(context, source, language, panelNames = []) {
-    const { byHand, moment, session: started } = source;
+    const { moment, session: started } = source;
     const text = source.text ?? (await fetchScenario(context.element, source.name));
     const { attributes, signal } = context;
     const wasm = await loadWasm();
@@ -113,7 +116,10 @@ export class LiveRun {
       throw Object.assign(new Error(messageOf(result)), { translation });
     };
     if (text !== undefined) {
-      const result = await app.openWithResult('open', text, { isPaused: true, byHand });
+      // The last caption of a changed story doesn't describe the steps that follow it.
+      const found = findStepsByHand(wasm, text);
+      run.#byHand = source.byHand ?? (found?.isStory ? found.byHand : undefined);
+      const result = await app.openWithResult('open', text, { isPaused: true, byHand: run.#byHand });
       if (!isAccepted(result)) closeAndThrow(result, 'open');
       run.#text = text;
     }
@@ -139,7 +145,7 @@ export class LiveRun {
    * @returns {Promise<boolean>} false if a script has opened another run meanwhile
    */
   async reopen() {
-    const isOpen = await this.app.open('caption', this.#text, { isPaused: true });
+    const isOpen = await this.app.open('caption', this.#text, { isPaused: true, byHand: this.#byHand });
     if (isOpen) this.#firstRunId = this.app.session.runId;
     return isOpen;
   }

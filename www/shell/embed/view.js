@@ -237,7 +237,7 @@ export class ElementView {
   #keep() {
     const scene = this.#player?.scenes.id;
     if (!this.run) return { scene };
-    // A saved run has lost the boundaries of its scenes, so a story that nobody has changed opens from its source.
+    // A story that nobody has changed opens from its source, which may be a recording.
     const isUnchanged = this.#content?.liveScenes?.isUnchanged && !this.#content.isAtMoment;
     return isUnchanged ? { scene, isLive: this.#opening?.isLive } : this.run.app.session.saveBranch();
   }

@@ -3,7 +3,7 @@
 
 import { readSessionText, writeSessionText } from '../../../core/session/session-text.js';
 import { isAccepted, refused } from '../../../core/session/result.js';
-import { toRanges } from '../../../core/session/shared-lists.js';
+import { findStepsByHand } from '../../../core/session/steps-by-hand.js';
 import { withTexts } from '../../../core/texts/catalogs.js';
 
 /** @typedef {import('../../../core/session/app.js').App} App */
@@ -65,7 +65,7 @@ export class WholeSession {
     const { session, player } = app;
     const attachComparison = saved.comparison && (await prepareComparison(app, saved.comparison));
     const { runId } = session;
-    const result = await app.openSaved('open', withFormerSteps(session.wasm, saved), { isPaused: true, warning });
+    const result = await app.openSaved('open', withStepsByHand(session.wasm, saved), { isPaused: true, warning });
     if (result.status === 'refused') return refused(app.feedback('open'));
     // A lecture opens its runs by itself.
     if (!isAccepted(result) || session.runId === runId) return result;
@@ -133,24 +133,12 @@ async function prepareComparison(app, saved) {
 }
 
 /**
- * Releases up to 0.1.7 did not store which steps were the user's. They wrote them as timed lines at the end of the
- * script, and only into runs with `opens_hash`.
- *
  * @param {import('../../../core/session/wasm.js').Wasm} wasm
- * @param {SavedSession} saved
+ * @param {SavedSession} saved whose run may be a scenario alone
  * @returns {SavedSession}
  */
-function withFormerSteps(wasm, saved) {
+function withStepsByHand(wasm, saved) {
   const { run } = saved;
   if (run.tree || run.byHand) return saved;
-  try {
-    if (!wasm.scenario_entries(run.text).some(([name]) => name === 'opens_hash')) return saved;
-    const { lines } = wasm.read_outline(run.text);
-    const isTimedStep = lines.map(({ wait, kind }) => wait === 'at' && kind === 'step');
-    const byHand = toRanges([...lines.keys()].slice(isTimedStep.lastIndexOf(false) + 1));
-    return { ...saved, run: { ...run, byHand } };
-  } catch {
-    // The attempt to open it tells what is wrong.
-    return saved;
-  }
+  return { ...saved, run: { ...run, byHand: findStepsByHand(wasm, run.text)?.byHand } };
 }
