@@ -47,7 +47,9 @@ export class Place {
   #view = root.dataset.view;
   #isLeaving = false;
   /** Whether the run that is being replaced has work in it, to which Back must lead. */
-  isLeavingWork = false;
+  #isLeavingWork = false;
+  /** The version of the run that the entry before this one has, if both have the same run. */
+  #versionBefore = '';
   /** Saves the run under its entry. */
   save = () => {};
 
@@ -119,7 +121,18 @@ export class Place {
    */
   addEntry(options) {
     this.save();
+    this.#versionBefore = this.#version;
     this.#push(withOptions(location.href, options));
+  }
+
+  /** Call this before another run replaces the user's work. The entry before this one may have that work already. */
+  leaveWork() {
+    this.#isLeavingWork = this.#version !== this.#versionBefore;
+  }
+
+  get #version() {
+    const { runId, editCount } = this.#app.session;
+    return `${runId} ${editCount}`;
   }
 
   /**
@@ -160,8 +173,8 @@ export class Place {
         url = withOptions(pageUrl(), { ...Object.fromEntries(lasting), view });
         if (scenario.lines.length === 0) writeSettings(url, settings);
       }
-      if (!keepsAddress || this.isLeavingWork) this.#push(url, { hasReplacedRun: true });
-      this.isLeavingWork = false;
+      if (!keepsAddress || this.#isLeavingWork) this.#push(url, { hasReplacedRun: true });
+      this.#isLeavingWork = false;
     }
 
     // Break it keeps its address from run to run, but that must not name a story that it has left.

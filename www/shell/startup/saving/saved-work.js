@@ -29,7 +29,7 @@ export class SavedWork {
   /**
    * @param {import('../../../views/story/live-scenes.js').LiveScenes} scenes
    * @param {import('../../../views/story/player.js').StoryPlayer} stage
-   * @param {{ id?: string, save: () => void, isLeavingWork: boolean }} place see ../place.js
+   * @param {{ id?: string, save: () => void, leaveWork: () => void }} place see ../place.js
    */
   constructor(scenes, stage, place) {
     const { app } = scenes;
@@ -106,7 +106,7 @@ export class SavedWork {
     const isWork = session.editCount > 0 || !session.isUnchanged || session.view.timeline.branches > 1;
     const { latest } = this.autosave;
     if (!latest || (isOpenedByApp && !isWork)) return;
-    this.#place.isLeavingWork = isWork;
+    if (isWork) this.#place.leaveWork();
     this.#replaced = [...this.#replaced, { saved: latest, view: root.dataset.view }].slice(-MAX_REPLACED);
     this.#app.undoReplacement = () => void this.#app.load(() => this.#undo());
     this.#notice.offer(this.#texts.replaced, { label: this.#texts.undo, run: this.#app.undoReplacement });
