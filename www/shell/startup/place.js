@@ -1,8 +1,7 @@
 // Keeps the address up to date with the run and its view.
 //
 // Opening a view, a lecture or a run adds an entry to the browser's history, and a change of the scene replaces it.
-// Back loads the page again, which opens the run that the tab has kept for that entry. So there is one way to reach a
-// place, and not two.
+// Back loads the page again, which opens the run that the tab has kept for that entry.
 
 import { writeSettings } from '../../core/session/url-options.js';
 import {

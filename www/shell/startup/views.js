@@ -474,7 +474,7 @@ export class Views {
     else await this.#reopenScenario();
   }
 
-  /** Opens the scenario from which this session came, at its start. */
+  /** Opens the run's original scenario, at its start. */
   #reopenScenario() {
     const { session } = this.#app;
     const { scenarios } = session.saveTree();
