@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { restart } from '../core/session/restart.js';
 import { MAX_ENTRIES, hasTypedLogs, withOpeningScene, writeCurrentLogs } from '../core/session/typed-logs.js';
 import { loadLanguage } from '../core/texts/languages.js';
 import { restartWithout } from '../views/break-it/bug-runs.js';
@@ -175,4 +176,14 @@ test('a restart without a rule keeps typed logs, and the given logs of a story d
   assert.deepEqual([session.activeBugs, writeCurrentLogs(session)], [['skip_up_to_date'], { text }]);
   assert.ok(hasTypedLogs(session));
   assert.ok(!hasTypedLogs((await openStage(textOf('figure_7'))).session));
+});
+
+test('typed logs stay for another seed, also after a server has joined', async () => {
+  const text = 'n1: 1 1 2\nn2: 1\nn3: ';
+  const { app, session } = await openTyped(text);
+  assert.equal(session.apply('start n4'), undefined);
+  assert.ok(await restart(app, { num_nodes: session.view.nodes.length, seed: 7 }));
+  assert.deepEqual([session.view.seed, writeCurrentLogs(session)], ['7', { text }]);
+  assert.ok(await restart(app, { num_nodes: 5 }));
+  assert.deepEqual([session.view.nodes.length, hasTypedLogs(session)], [5, false]);
 });

@@ -69,13 +69,16 @@ export function restart(app, changes = {}) {
   const { vocabulary, settings } = session;
   const sizes = Object.fromEntries(vocabulary.counts.map(({ name, value }) => [name, settings[name] ?? value]));
   const [{ name: servers }] = vocabulary.counts;
-  const keepsServers = String(changes[servers] ?? sizes[servers]) === String(sizes[servers]);
+  // The Setup tab shows the present size, which includes servers that have joined since the start.
+  const knownSizes = [Number(sizes[servers]), session.view.nodes.length];
+  const isResized = !knownSizes.includes(Number(changes[servers] ?? sizes[servers]));
+  const typed = isResized ? [] : typedSettings(session);
   const all = {
     ...settingsBeside(session, vocabulary),
     ...sizes,
     ...chosenOptions(session),
-    ...(keepsServers && Object.fromEntries(typedSettings(session))),
     ...changes,
+    ...(typed.length > 0 && { ...Object.fromEntries(typed), [servers]: sizes[servers] }),
   };
   return app.start(Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined)));
 }
