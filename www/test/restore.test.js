@@ -77,7 +77,7 @@ function switchPicture({ app, stage }) {
   return (stage.isVisible ? handOverToClock : handOverToStage)(app, { stage, showStage });
 }
 
-/** How each kind of session begins, and what else the user does in it. */
+/** How each kind of session begins, what else the user does in it, and the seeds that have found a fault. */
 const KINDS = {
   stories: {
     begin(page, pick) {
@@ -88,6 +88,7 @@ const KINDS = {
   'stories in the Lab': {
     begin: (page, pick) => open(page, textOf(pick(['election', 'retry_twice', 'pre_vote', 'lossy_network']))),
     more: [switchPicture, switchPicture],
+    seeds: [133],
   },
   'the Lab': {
     begin: ({ app }, pick) => app.start({ protocol: pick(['raft', 'raft', 'viewstamped']), seed: pick([1, 2, 3]) }),
@@ -175,7 +176,8 @@ async function* use(t, { begin, more = [] }, seed, replace) {
 
 for (const [name, kind] of Object.entries(KINDS)) {
   test(`${name}: a restored session behaves like its twin`, async (t) => {
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
+    const usualSeeds = Array.from({ length: SEEDS }, (_, at) => FIRST_SEED + at);
+    for (const seed of [...usualSeeds, ...(kind.seeds ?? [])]) {
       const twin = await Array.fromAsync(use(t, kind, seed, (page) => page));
       const pick = seededPicker(1000 + seed);
       const keep = (_, page) => page;

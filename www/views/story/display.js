@@ -62,6 +62,8 @@ export class SceneDisplay {
   isBeforeCue = false;
   /** Whether the user has come to this picture by single events, so that the caption describes the last one. */
   showsEventCaption = false;
+  /** Whether the stage has been hidden since its last move. No scene continues a picture that nobody has just seen. */
+  wasHidden = false;
   /** In the user's language; see event-steps.js. @type {import('./words.js').StepSentences | undefined} */
   eventSentences;
 
@@ -100,7 +102,7 @@ export class SceneDisplay {
    * @param {import('../stage/position.js').Position} [how.position] the picture to show in place of its start or end
    */
   show(scene, { number, earlier, epoch, isFinished, readingTime, position }) {
-    const continuesPicture = !isFinished && this.motion.frame?.step === scene.frames[0].step;
+    const continuesPicture = !isFinished && !this.wasHidden && this.motion.frame?.step === scene.frames[0].step;
     this.scene = scene;
     this.#number = number;
     this.showsEventCaption = false;

@@ -141,6 +141,7 @@ export class StoryPlayer {
       onSlowMove: (isSlow) => this.#display.setNotice(isSlow ? this.language.texts.wait : undefined),
       onMove: (move) => {
         this.#transitions.follow(move);
+        if (this.isVisible) this.#display.wasHidden = false;
         this.#render();
       },
       onError: (error) => this.setError(error),
@@ -279,6 +280,7 @@ export class StoryPlayer {
     if (isVisible) {
       app.player.pause();
     } else {
+      this.#display.wasHidden = true;
       // A figure that is only scrolled out of view goes on with an action's consequences when it is back.
       const isScrolledAway = this.#root.offsetWidth !== 0;
       if (this.playState.mode === 'all' || !isScrolledAway) this.playback.stopAfterScene();
