@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
+import { checksum } from '../core/session/saved-session.js';
 import { readPreference, savePreference } from '../core/widgets/preferences.js';
-import { adoptEarlierLectures, checksumOf, findDraftOf, lectureDrafts } from '../teaching/lecture/drafts.js';
+import { adoptEarlierLectures, findDraftOf, lectureDrafts } from '../teaching/lecture/drafts.js';
 import { findUnmarkedQuestion, writeLecture } from '../teaching/lecture/lecture-file.js';
 import { copyQuestion, exampleQuestion } from '../teaching/lecture/question-editor.js';
 import { useStorage, useTab } from './fake-storage.js';
@@ -42,7 +43,7 @@ test('a lecture file leads to the draft that it was written from, or that was ma
   const drafts = await openInNewTab();
   const written = writeLecture(drafts.current.lecture);
   drafts.open({ lecture: blank('Blank') });
-  drafts.change({ lecture: blank('Edited'), origin: checksumOf(file('Shipped')) });
+  drafts.change({ lecture: blank('Edited'), origin: checksum(file('Shipped')) });
   const found = [written, file('Shipped'), file('Other')].map((text) => findDraftOf(drafts, text)?.lecture.title);
   assert.deepEqual(found, ['Mine', 'Edited', undefined]);
 });

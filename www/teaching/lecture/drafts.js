@@ -4,6 +4,7 @@
 // question without a correct choice.
 
 import { Drafts } from '../../core/drafts/drafts.js';
+import { checksum } from '../../core/session/saved-session.js';
 import { readPreference, savePreference } from '../../core/widgets/preferences.js';
 import { writeLecture } from './lecture-file.js';
 import { fetchStories } from './load-lecture.js';
@@ -14,7 +15,7 @@ import { fetchStories } from './load-lecture.js';
 /**
  * @typedef {object} LectureDraft
  * @property {LectureFile} lecture
- * @property {number} [origin] the checksum of the lecture file that the user has edited into this draft
+ * @property {string} [origin] the checksum of the lecture file that the user has edited into this draft
  */
 
 /**
@@ -38,13 +39,6 @@ const isLecture = (lecture) =>
 export const lectureDrafts = () => new Drafts('lecture', (draft) => isLecture(draft?.lecture));
 
 /**
- * Drafts store this number, so its formula must stay.
- *
- * @param {string} file
- */
-export const checksumOf = (file) => [...file].reduce((sum, each) => (sum * 31 + each.charCodeAt(0)) % 2 ** 32, 0);
-
-/**
  * The draft that this lecture file was written from, or that the user has made of it.
  *
  * @param {Drafts<LectureDraft>} drafts
@@ -52,9 +46,9 @@ export const checksumOf = (file) => [...file].reduce((sum, each) => (sum * 31 + 
  * @returns {LectureDraft | undefined}
  */
 export function findDraftOf(drafts, file) {
-  const checksum = checksumOf(file);
+  const sum = checksum(file);
   const all = [drafts.current ?? [], drafts.others.filter(({ isStored }) => isStored).map(({ value }) => value)].flat();
-  return structuredClone(all.find(({ lecture, origin }) => origin === checksum || writeLecture(lecture) === file));
+  return structuredClone(all.find(({ lecture, origin }) => origin === sum || writeLecture(lecture) === file));
 }
 
 /**

@@ -12,6 +12,7 @@ import {
   watchOtherTabs,
 } from '../../core/drafts/controls.js';
 import { draftTexts } from '../../core/drafts/texts.js';
+import { checksum } from '../../core/session/saved-session.js';
 import { encodeLink } from '../../core/session/share-link.js';
 import { fetchShipped } from '../../core/session/shipped-scenarios.js';
 import { loadWasm } from '../../core/session/wasm.js';
@@ -24,7 +25,7 @@ import { icon } from '../../core/widgets/icons.js';
 import { pageUrl } from '../../core/widgets/address.js';
 import { withCode } from '../../core/widgets/code.js';
 import { saveFile } from '../../core/widgets/save-file.js';
-import { adoptEarlierLectures, checksumOf, findDraftOf, lectureDrafts, readForEditing } from './drafts.js';
+import { adoptEarlierLectures, findDraftOf, lectureDrafts, readForEditing } from './drafts.js';
 import { MAX_PARTS, findUnmarkedQuestion, writeLecture } from './lecture-file.js';
 import { fetchStories } from './load-lecture.js';
 import { partDetails, titleOf } from './part-editor.js';
@@ -118,7 +119,7 @@ class LectureEditor {
     if (current) this.#draft = current;
     if (openFile !== undefined) {
       await this.#switchTo(() => findDraftOf(this.#drafts, openFile) ?? this.#copyOfOpen(openFile));
-      const isContinued = this.#draft.origin === checksumOf(openFile) && this.#differsFromOpenFile;
+      const isContinued = this.#draft.origin === checksum(openFile) && this.#differsFromOpenFile;
       if (isContinued) this.#result = this.#words.editedVersion;
     } else if (!current) {
       await this.#switchTo(() => this.#copyOfShipped(FIRST_LECTURE));
@@ -166,7 +167,7 @@ class LectureEditor {
   #change = (change, { field, result = '' } = {}) => {
     this.#removed = undefined;
     // The open lecture must lead back to this draft, even once the two differ.
-    if (this.#openFile === this.#text) this.#draft.origin = checksumOf(this.#openFile);
+    if (this.#openFile === this.#text) this.#draft.origin = checksum(this.#openFile);
     change();
     this.#drafts.change(this.#draft, field);
     this.#tell(result);
@@ -445,7 +446,7 @@ class LectureEditor {
     const file = this.#openFile;
     if (file === undefined || file === this.#text) return false;
     // A handwritten file also differs from what the editor would write for an untouched copy of it.
-    return this.#drafts.isEdited || this.#draft.origin !== checksumOf(file);
+    return this.#drafts.isEdited || this.#draft.origin !== checksum(file);
   }
 
   /** Leads to the lecture that the page has open, as it is there. */
@@ -469,7 +470,7 @@ class LectureEditor {
    */
   async #copyOfOpen(file) {
     const lecture = await readForEditing(file, this.#app.session.wasm, this.#language.tag);
-    return { lecture, origin: checksumOf(file) };
+    return { lecture, origin: checksum(file) };
   }
 
   /** @param {string} name */
