@@ -40,8 +40,12 @@ test('a story is recorded, changed, kept, and shared', async ({ page, context })
   await button('Split').click();
   await expect(button('Replace the 2 later scenes')).toBeVisible();
   await page.keyboard.press('Escape');
+  await button('Hold time').click();
+  await expect(button('Hold time')).toHaveAttribute('aria-pressed', 'true');
   await page.reload();
   await expect(cards).toHaveCount(4);
+  await expect(button('Hold time')).toHaveAttribute('aria-pressed', 'true');
+  await expect(caption).toHaveAccessibleName(/scene 2/);
   await expect(cards.nth(2)).toContainText(CAPTION);
 
   await button('Done').click();

@@ -32,7 +32,8 @@ const readPage = (page) =>
       isPaused: stage.playState.isPaused,
     };
     const hashes = player.allSessions.map(({ view }) => view.hash);
-    return { hashes, branches: session.branches(), undo: session.view.timeline.undo, onStage };
+    const speeds = [stage.speed, player.clock.speed];
+    return { hashes, branches: session.branches(), undo: session.view.timeline.undo, speeds, onStage };
   });
 
 async function expectSameAfterReload(page) {
@@ -56,6 +57,7 @@ const dropMessage = (page) =>
 
 test('a story keeps its paused moment, an action and its Undo', { tag: '@firefox' }, async ({ page }) => {
   await openPage(page, '?story=partition&scene=6&event=51');
+  await press(page, ']');
   await expectSameAfterReload(page);
   await expect(page).toHaveURL(/scene=6&event=51/);
 
@@ -75,7 +77,9 @@ test('a rewound comparison keeps its future and its other cluster', { tag: '@fir
   await barButton(page, 'crash').click();
   await runFor(page);
   await runFor(page, -700);
+  await press(page, '[');
   await expectSameAfterReload(page);
+  await press(page, ']');
   await expect(page.locator('.column-title')).toHaveCount(2);
   await barButton(page, 'write').click();
   await expect.poll(async () => (await readView(page, 'timeline')).branches).toBe(2);

@@ -34,10 +34,8 @@ export class Autosave {
   #tabStore;
   #entryId;
   #runId = 0;
-  /** The session's `editCount` when it was saved last. */
-  #savedEdits = 0;
-  /** Which run was saved last, after how many changes, and for which entry of the history. */
-  #savedVersion = '';
+  /** The session's `revision` when it was saved last, and the entry of the history for which it was. */
+  #saved = { revision: '', entryId: /** @type {string | undefined} */ (undefined) };
   /** Whether the browser's storage follows this run, even if only time passes in it. */
   #isKept = false;
   #hasReportedError = false;
@@ -69,7 +67,6 @@ export class Autosave {
 
   #beginRun() {
     this.#runId = this.#app.session.runId;
-    this.#savedEdits = 0;
     this.#isKept = false;
     this.#store.adopt(undefined);
   }
@@ -123,21 +120,16 @@ export class Autosave {
 
   /** Saves the session if the user has changed it. Where its run is in time can wait until the page is left. */
   saveIfChanged() {
-    if (this.#version !== this.#savedVersion) this.save();
-  }
-
-  get #version() {
-    const { runId, editCount } = this.#app.session;
-    return [this.#entryId(), runId, editCount].join(' ');
+    const { revision, entryId } = this.#saved;
+    if (revision !== this.#app.session.revision || entryId !== this.#entryId()) this.save();
   }
 
   save() {
     const { session, language } = this.#app;
     if (session.failure || session.isTravelling) return;
-    const isNewEdit = session.editCount !== this.#savedEdits;
+    const isNewEdit = session.editCount > 0 && session.revision !== this.#saved.revision;
     this.#isKept ||= isNewEdit;
-    this.#savedVersion = this.#version;
-    this.#savedEdits = session.editCount;
+    this.#saved = { revision: session.revision, entryId: this.#entryId() };
     this.latest = this.#page.save();
     const json = serialize(this.latest);
 

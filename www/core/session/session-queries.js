@@ -202,6 +202,11 @@ export class SessionQueries {
     return this.query((core) => core.goal());
   }
 
+  /** Changes when another run opens, and with every change that the user makes to it. */
+  get revision() {
+    return `${this.runId} ${this.editCount}`;
+  }
+
   /** The run with all its branches. */
   saveTree() {
     return /** @type {import('./saved-session.js').SavedTree} */ (this.query((core) => core.save()));

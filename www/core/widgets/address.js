@@ -9,6 +9,8 @@ import { randomId } from './random-id.js';
  * @property {string} id begins with the time at which it was made
  * @property {boolean} isFresh whether its address alone opens what it shows
  * @property {boolean} [hasReplacedRun] whether Undo leads to the entry before it, until the user acts
+ * @property {{ stage: number, clock: number }} [speeds] that the user has chosen for the stage and for the Lab's ring
+ * @property {{ scene: number, holdsTime: boolean }} [recorder] the index of its scene on screen, and "Hold time"
  */
 
 /**
@@ -75,6 +77,12 @@ export function withOptions(address, options) {
 export function replaceAddress(url, entry = history.state) {
   if (url.href !== location.href || JSON.stringify(entry) !== JSON.stringify(history.state))
     history.replaceState(entry, '', url);
+}
+
+/** @param {Partial<Entry>} changes */
+export function updateEntry(changes) {
+  const entry = currentEntry();
+  if (entry) replaceAddress(new URL(location.href), { ...entry, ...changes });
 }
 
 /** @param {Options} options */

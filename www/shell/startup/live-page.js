@@ -10,7 +10,7 @@ import { parseOptions } from '../../core/session/url-options.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { SharedRuns } from './shared-runs.js';
 import { withTexts } from '../../core/texts/catalogs.js';
-import { replaceOptions } from '../../core/widgets/address.js';
+import { currentEntry, replaceOptions } from '../../core/widgets/address.js';
 import { listenToKeys } from '../../core/widgets/keyboard.js';
 import { showLoadError, watchLoadErrors } from '../../core/widgets/load-errors.js';
 import { prefersStillness } from '../../core/widgets/motion.js';
@@ -68,7 +68,7 @@ export async function start(wasm, { stage, frontPage, resumes, earlyKeys }) {
   const options = parseOptions((name) => query.get(name), wasm, [], [], stage.language.tag);
   const session = new Session(wasm, options.settings);
   const player = new SessionPlayer(session, !prefersStillness());
-  player.clock.speed = options.speed;
+  player.clock.speed = currentEntry()?.speeds?.clock ?? options.speed;
   const app = new App(session, player);
   app.language = stage.language;
   // For tests, and for experiments in the browser's console.

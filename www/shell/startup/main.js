@@ -9,7 +9,7 @@ import { createStage, playRecording } from './stage-page.js';
 import { withTexts } from '../../core/texts/catalogs.js';
 import { loadLanguage } from '../../core/texts/languages.js';
 import { pageTexts } from '../../core/texts/page.js';
-import { resumesRun } from '../../core/widgets/address.js';
+import { currentEntry, resumesRun } from '../../core/widgets/address.js';
 import { isFullScreen, recedeWhenIdle } from '../../core/widgets/projector.js';
 import { showStartError } from '../../core/widgets/show-start-error.js';
 import { loadFirstStyles, loadLateStyles } from '../../core/widgets/styles.js';
@@ -74,6 +74,7 @@ async function openPage() {
       Promise.all([import('../../core/session/thing-menu.js').then(withTexts), loadLateStyles()]).catch(() => {});
     return live;
   });
+  stage.speed = currentEntry()?.speeds?.stage ?? 1;
   if (!dataset.frontPage) loadOffersLater(stage);
   const frontPage = dataset.frontPage ? new FrontPage(stage) : undefined;
   const startRecording = () => (frontPage ? frontPage.playRecording() : playRecording(stage, earlyKeys.signal));

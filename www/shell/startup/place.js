@@ -17,7 +17,7 @@ import {
  * What the page shows.
  *
  * @typedef {{ view: string, isFrontPage: boolean, story?: { name: string, scene?: string, event?: string },
- *   isFresh: boolean }} Shown
+ *   isFresh: boolean, speeds: import('../../core/widgets/address.js').Entry['speeds'] }} Shown
  */
 
 const root = document.documentElement;
@@ -47,8 +47,8 @@ export class Place {
   #isLeaving = false;
   /** Whether the run that is being replaced has work in it, to which Back must lead. */
   #isLeavingWork = false;
-  /** The version of the run that the entry before this one has, if both have the same run. */
-  #versionBefore = '';
+  /** The session's `revision` when the entry before this one was left. */
+  #revisionBefore = '';
   /** Saves the run under its entry. */
   save = () => {};
 
@@ -120,18 +120,13 @@ export class Place {
    */
   addEntry(options) {
     this.save();
-    this.#versionBefore = this.#version;
+    this.#revisionBefore = this.#app.session.revision;
     this.#push(withOptions(location.href, options));
   }
 
   /** Call this before another run replaces the user's work. The entry before this one may have that work already. */
   leaveWork() {
-    this.#isLeavingWork = this.#version !== this.#versionBefore;
-  }
-
-  get #version() {
-    const { runId, editCount } = this.#app.session;
-    return `${runId} ${editCount}`;
+    this.#isLeavingWork = this.#app.session.revision !== this.#revisionBefore;
   }
 
   /**
@@ -157,7 +152,7 @@ export class Place {
   update() {
     if (this.#runId === undefined || this.#isLeaving || !this.#id || currentEntry()?.id !== this.#id) return;
     const { runId, settings, scenario } = this.#app.session;
-    const { view, isFrontPage, story, isFresh } = this.#describe();
+    const { view, isFrontPage, story, isFresh, speeds } = this.#describe();
     let url = new URL(location.href);
     if (view !== this.#view) {
       this.addEntry({ view: isFrontPage && view === 'stage' ? undefined : view, bug: undefined, mode: undefined });
@@ -187,6 +182,6 @@ export class Place {
 
     this.#runId = runId;
     this.#view = view;
-    replaceAddress(url, { ...currentEntry(), id: this.#id, isFresh });
+    replaceAddress(url, { ...currentEntry(), id: this.#id, isFresh, speeds });
   }
 }

@@ -511,7 +511,8 @@ export class Views {
     // The address of Break it names a story, but not the front page's run.
     const isInAddress = view === 'stage' || (view === 'break' && !isFrontPage);
     const isFresh = hasUnreadLink || (isInAddress && isUnchanged);
-    return { view, isFrontPage, story: name ? { name, scene, event } : undefined, isFresh };
+    const speeds = { stage: this.#stage.speed, clock: this.#app.player.clock.speed };
+    return { view, isFrontPage, story: name ? { name, scene, event } : undefined, isFresh, speeds };
   }
 
   /** @param {boolean} isVisible */

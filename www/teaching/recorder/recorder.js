@@ -21,6 +21,7 @@ import { stepForGroups } from '../../core/model/partitions.js';
 import { shortenMenu } from '../../core/model/short-menu.js';
 import { lengthOf } from '../../core/model/text-length.js';
 import { actionsFor } from '../../core/model/thing-actions.js';
+import { currentEntry, updateEntry } from '../../core/widgets/address.js';
 import { withCode } from '../../core/widgets/code.js';
 import { ScenePlayer } from '../../views/stage/scene-player.js';
 import { recorderTexts } from './texts.js';
@@ -95,10 +96,19 @@ class Recorder {
   async start() {
     await this.#do(async () => {
       await this.#draft.open(this.#drafts.current ?? newStory(SERVERS));
+      this.#resume();
       this.#show({ isFinished: true });
       return this.#draft.played.length > 1 ? this.#words.resumed : this.#words.hint;
     });
     this.#find('.write')?.focus();
+  }
+
+  /** After a reload, returns to where the user was. Otherwise the address doesn't name the recorder yet. */
+  #resume() {
+    const saved = currentEntry()?.recorder;
+    if (!saved || !new URLSearchParams(location.search).has('record')) return;
+    this.#draft.current = Math.min(saved.scene, this.#draft.played.length - 1);
+    this.#holdsTime = saved.holdsTime;
   }
 
   /** @param {string} selector */
@@ -118,6 +128,7 @@ class Recorder {
     const run = async () => {
       try {
         this.#message = (await task()) ?? '';
+        updateEntry({ recorder: { scene: this.#draft.current, holdsTime: this.#holdsTime } });
       } catch (error) {
         this.#message = errorMessage(error);
       }

@@ -3,7 +3,7 @@
 import { fileTexts } from '../../../core/model/texts/files.js';
 import { Autosave, AutosaveStore } from '../../../core/session/autosave.js';
 import { isAccepted, messageOf } from '../../../core/session/result.js';
-import { currentEntry, replaceAddress } from '../../../core/widgets/address.js';
+import { currentEntry, updateEntry } from '../../../core/widgets/address.js';
 import { Notice } from './notice.js';
 import { storageOfEntry } from './tab-storage.js';
 import { WholeSession } from './whole-session.js';
@@ -121,8 +121,7 @@ export class SavedWork {
   }
 
   #forgetReplacementInHistory() {
-    const entry = currentEntry();
-    if (entry?.hasReplacedRun) replaceAddress(new URL(location.href), { ...entry, hasReplacedRun: false });
+    if (currentEntry()?.hasReplacedRun) updateEntry({ hasReplacedRun: false });
   }
 
   async #undo() {
