@@ -108,7 +108,7 @@ function findSpot({ animation, layout: { unit, width, top, logBottom, headY } },
     const inRow = taken.filter((other) => overlap(other, row));
     let takenUpTo = 0;
     for (let x = left + box.halfWidth; x + box.halfWidth < right; x += step) {
-      if (x < takenUpTo) continue;
+      if (x < takenUpTo || Math.abs(x - wanted.x) + penalty >= lowestCost) continue;
       const obstacle = findObstacle(translateBox(box, { x, y }), inRow);
       if (obstacle) {
         takenUpTo = obstacle.x + obstacle.halfWidth + box.halfWidth - box.x;
@@ -274,13 +274,13 @@ export class PausedMessages {
     const items = staying.slice(0, MAX_SPOTS).flatMap((flight) => spotRequestOf(canvas, flight) ?? []);
     // A short route has the fewest spots near it, so its message chooses first.
     items.sort((a, b) => a.span - b.span);
-    const fitsInSky = this.#place(canvas, items);
+    const fitsInSky = this.#place(canvas, items, { stopsAtOverflow: true });
     if (fitsInSky) return;
 
     // The sky overflows, so start over and pack the messages from its upper left corner. Blocked ones come last.
     for (const { id } of items) this.#spots.delete(id);
     const packed = [...items].sort((a, b) => Number(a.isBlocked) - Number(b.isBlocked) || a.wanted.x - b.wanted.x);
-    this.#place(canvas, packed, { x: 0, y: layout.top });
+    this.#place(canvas, packed, { corner: { x: 0, y: layout.top } });
     // A narrow message may still fit into a gap, and must not wait for the next picture to find it. In a crowd, one
     // more message is not worth a third search.
     if (!animation.isCrowded) this.#place(canvas, items);
@@ -291,10 +291,12 @@ export class PausedMessages {
    *
    * @param {Canvas} canvas
    * @param {SpotRequest[]} items
-   * @param {Point} [corner] the point to pack them around, instead of keeping each near its route
+   * @param {object} [how]
+   * @param {Point} [how.corner] the point to pack them around, instead of keeping each near its route
+   * @param {boolean} [how.stopsAtOverflow] for a caller that will start over then
    * @returns {boolean} whether all new spots are in the sky
    */
-  #place(canvas, items, corner) {
+  #place(canvas, items, { corner, stopsAtOverflow = false } = {}) {
     const taken = obstaclesOf(canvas);
     const unplaced = [];
     for (const item of items) {
@@ -318,6 +320,7 @@ export class PausedMessages {
       const isInSky = spot !== undefined && spot.y <= canvas.layout.headY;
       // A message that already lacked a spot is no reason to rearrange the others.
       if (!isInSky && !this.lacksSpot(item.id)) fitsInSky = false;
+      if (!fitsInSky && stopsAtOverflow) break;
       this.#spots.set(item.id, spot);
       if (spot) taken.push(translateBox(item.box, spot));
       else fullSides.add(side);

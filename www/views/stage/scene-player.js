@@ -205,16 +205,21 @@ export class ScenePlayer {
     this.#epochWord = epochWord;
     this.#cue = undefined;
     this.#stage.look = look;
+    if (position) this.showPosition(position);
+    else this.#showStartOrEnd({ isFinished });
+    this.#showTable();
+  }
+
+  /** @param {{ isFinished: boolean }} how */
+  #showStartOrEnd({ isFinished }) {
     this.#load(undefined);
-    const { duration } = this.#stage;
+    const { duration, look } = this.#stage;
     const skipsMotion = isFinished || (this.#reducedMotion.matches && !this.#isFrozen);
     this.#time = skipsMotion ? duration : Math.min(look.startsAt ?? 0, duration);
     // A steady scene has no lead-in, so its first step shows at its very start.
     const skipsFirstFrame = this.#time === 0 && this.#stage.index > 0;
-    if (position) this.showPosition(position);
-    else if (this.#isFrozen && skipsFirstFrame) this.showFrame(0);
+    if (this.#isFrozen && skipsFirstFrame) this.showFrame(0);
     else this.draw();
-    this.#showTable();
   }
 
   /**
@@ -290,7 +295,7 @@ export class ScenePlayer {
    * @param {Position} position
    */
   showPosition(position) {
-    if (!this.frame) return;
+    if (this.#frames.length === 0) return;
     const { step, time = 0, carried, part, pins = {} } = position;
     if (describesPicture(position, this.#frames.length)) {
       const ownCarried = this.#carried;
@@ -298,11 +303,10 @@ export class ScenePlayer {
       this.#load(part);
       this.#time = Math.min(time, this.#stage.duration);
       this.#stage.pins = pins;
-      this.#stage.draw(this.#time);
-      if (this.frame.step === step) return this.draw();
+      if (this.#frames[this.#stage.indexAt(this.#time)].step === step) return this.draw();
       this.#carried = ownCarried;
-      this.#load(undefined);
     }
+    this.#load(undefined);
     this.showFrame(this.#frames.filter((frame) => frame.step <= step).length - 1);
   }
 

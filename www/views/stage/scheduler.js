@@ -442,10 +442,10 @@ class Scheduler {
    */
   #resume(message, lastFrame, carried) {
     const { id, kind, to } = message;
-    const waitsThroughout = lastFrame.messages.some((other) => other.id === id && !other.isLost);
+    const waitsThroughout = () => lastFrame.messages.some((other) => other.id === id && !other.isLost);
     // A vote for a node that already leads would be mistaken for a follower's reply to something else.
     const isLateVote = message.isVote && this.#shownNode(to)?.mark === ROLE_MARK.leader;
-    if (isLateVote && waitsThroughout && !this.#look.showsAll) {
+    if (isLateVote && waitsThroughout() && !this.#look.showsAll) {
       this.#hidden.add(id);
       return;
     }
@@ -480,7 +480,7 @@ class Scheduler {
       return;
     }
     // A reply that was probably hidden appears only when a step delivers or loses it; see `reveal`.
-    if (wasHidden && !waitsThroughout) Object.assign(flight, { sentAt: Infinity, appearsAt: Infinity });
+    if (wasHidden && !waitsThroughout()) Object.assign(flight, { sentAt: Infinity, appearsAt: Infinity });
     this.#flights.set(id, flight);
   }
 

@@ -139,8 +139,13 @@ export class Stage {
 
   /** The index of the last frame whose changes have begun. */
   get index() {
+    return this.indexAt(this.#time);
+  }
+
+  /** @param {number} time milliseconds from the start of the scene */
+  indexAt(time) {
     if (!this.#animation) return 0;
-    const now = toAnimationTime(this.#animation, this.#time);
+    const now = toAnimationTime(this.#animation, time);
     return this.#animation.frames.filter(({ at }) => at <= now).length - 1;
   }
 

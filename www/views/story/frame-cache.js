@@ -5,6 +5,7 @@
 
 import { startSlicing } from '../../core/session/long-run.js';
 import { frameOf } from '../stage/frame.js';
+import { compareMessages } from '../stage/frame-changes.js';
 import { sameData } from '../stage/same-data.js';
 import { markOffenders } from './verdict.js';
 import { pointersIn } from './words.js';
@@ -106,9 +107,13 @@ export class FrameCache {
     const frame = frameOf(run.view, pointersIn(scene.pointers, run.view));
     markOffenders(frame, scene);
     // Most steps change one node at most. Sharing the others saves memory, and makes the stage's comparisons quick.
-    const before = frames.at(-1)?.nodes ?? [];
+    const previous = frames.at(-1);
+    const before = previous?.nodes ?? [];
     const nodes = frame.nodes.map((node, at) => (sameData(node, before[at]) ? before[at] : node));
-    frames.push({ ...frame, nodes });
+    const next = { ...frame, nodes };
+    frames.push(next);
+    // This fills a cache in slices. The stage would otherwise compare all frames in the task that draws them.
+    if (previous) compareMessages(previous, next);
   }
 
   /**
