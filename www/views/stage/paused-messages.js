@@ -274,7 +274,9 @@ export class PausedMessages {
     const items = staying.slice(0, MAX_SPOTS).flatMap((flight) => spotRequestOf(canvas, flight) ?? []);
     // A short route has the fewest spots near it, so its message chooses first.
     items.sort((a, b) => a.span - b.span);
-    const fitsInSky = this.#place(canvas, items, { stopsAtOverflow: true });
+    // So many new messages hardly ever fit near their routes, and finding that out takes as long as packing them.
+    const isNewCrowd = this.#spots.size === 0 && staying.length > MAX_SPOTS;
+    const fitsInSky = !isNewCrowd && this.#place(canvas, items, { stopsAtOverflow: true });
     if (fitsInSky) return;
 
     // The sky overflows, so start over and pack the messages from its upper left corner. Blocked ones come last.
