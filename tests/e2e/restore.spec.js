@@ -32,15 +32,17 @@ const readPage = (page) =>
       isPaused: stage.playState.isPaused,
     };
     const hashes = player.allSessions.map(({ view }) => view.hash);
-    const speeds = [stage.speed, player.clock.speed];
-    return { hashes, branches: session.branches(), undo: session.view.timeline.undo, speeds, onStage };
+    return { hashes, branches: session.branches(), undo: session.view.timeline.undo, onStage };
   });
 
 async function expectSameAfterReload(page) {
+  const readSpeeds = () => page.evaluate('[raftPlayground.stage.speed, raftPlayground.player.clock.speed]');
   const before = await readPage(page);
+  const speeds = await readSpeeds();
   await page.reload();
   await waitUntilReady(page);
   await expect.poll(() => readPage(page)).toEqual(before);
+  expect(await readSpeeds()).toEqual(speeds);
 }
 
 /** Back loads the page again. */
@@ -79,7 +81,6 @@ test('a rewound comparison keeps its future and its other cluster', { tag: '@fir
   await runFor(page, -700);
   await press(page, '[');
   await expectSameAfterReload(page);
-  await press(page, ']');
   await expect(page.locator('.column-title')).toHaveCount(2);
   await barButton(page, 'write').click();
   await expect.poll(async () => (await readView(page, 'timeline')).branches).toBe(2);
