@@ -48,7 +48,7 @@ test('wrong settings in the URL or in the form are errors, and "Start over" repe
   expect(await readView(page, 'nodes')).toHaveLength(5);
   const moment = await readMoment(page);
   await button(form, 'Start over').click();
-  expect(await readView(page, 'steps')).toBe(0);
+  await expect.poll(() => readView(page, 'steps')).toBe(0);
   await runFor(page, 500 - (await readView(page, 'now')) / 1000);
   expect(await readMoment(page)).toEqual(moment);
 

@@ -218,7 +218,10 @@ test('a store that overwrites starts a new run, which the address and a restart 
   await expect(overwrite).toHaveAttribute('aria-checked', 'true');
   await expect(overwrite).toBeFocused();
   await expect(page).toHaveURL(/overwrite=on/);
+  const readRunId = () => page.evaluate('raftPlayground.session.runId');
+  const runId = await readRunId();
   await page.getByRole('button', { name: 'Start over', exact: true }).click();
+  await expect.poll(readRunId).not.toBe(runId);
   await expect(overwrite).toHaveAttribute('aria-checked', 'true');
   await overwrite.click();
   await expect(page).not.toHaveURL(/overwrite/);
