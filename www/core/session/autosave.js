@@ -34,8 +34,10 @@ export class Autosave {
   #tabStore;
   #entryId;
   #runId = 0;
-  /** The session's `revision` when it was saved last, and the entry of the history for which it was. */
-  #saved = { revision: '', entryId: /** @type {string | undefined} */ (undefined) };
+  /** The session's `revision` when it was saved last. */
+  #savedRevision = '';
+  /** The entry of the history for which it was saved. @type {string | undefined} */
+  #savedEntryId;
   /** Whether the browser's storage follows this run, even if only time passes in it. */
   #isKept = false;
   #hasReportedError = false;
@@ -120,16 +122,18 @@ export class Autosave {
 
   /** Saves the session if the user has changed it. Where its run is in time can wait until the page is left. */
   saveIfChanged() {
-    const { revision, entryId } = this.#saved;
-    if (revision !== this.#app.session.revision || entryId !== this.#entryId()) this.save();
+    const hasChanged = this.#app.session.revision !== this.#savedRevision;
+    const isNewEntry = this.#entryId() !== this.#savedEntryId;
+    if (hasChanged || isNewEntry) this.save();
   }
 
   save() {
     const { session, language } = this.#app;
     if (session.failure || session.isTravelling) return;
-    const isNewEdit = session.editCount > 0 && session.revision !== this.#saved.revision;
+    const isNewEdit = session.editCount > 0 && session.revision !== this.#savedRevision;
     this.#isKept ||= isNewEdit;
-    this.#saved = { revision: session.revision, entryId: this.#entryId() };
+    this.#savedRevision = session.revision;
+    this.#savedEntryId = this.#entryId();
     this.latest = this.#page.save();
     const json = serialize(this.latest);
 

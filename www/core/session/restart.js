@@ -69,16 +69,20 @@ export function restart(app, changes = {}) {
   const { vocabulary, settings } = session;
   const sizes = Object.fromEntries(vocabulary.counts.map(({ name, value }) => [name, settings[name] ?? value]));
   const [{ name: servers }] = vocabulary.counts;
+
+  const firstSize = Number(sizes[servers]);
+  const wantedSize = Number(changes[servers] ?? firstSize);
   // The Setup tab shows the present size, which includes servers that have joined since the start.
-  const knownSizes = [Number(sizes[servers]), session.view.nodes.length];
-  const isResized = !knownSizes.includes(Number(changes[servers] ?? sizes[servers]));
+  const isResized = wantedSize !== firstSize && wantedSize !== session.view.nodes.length;
   const typed = isResized ? [] : typedSettings(session);
+
   const all = {
     ...settingsBeside(session, vocabulary),
     ...sizes,
     ...chosenOptions(session),
     ...changes,
-    ...(typed.length > 0 && { ...Object.fromEntries(typed), [servers]: sizes[servers] }),
+    // Typed logs describe a cluster of the first size.
+    ...(typed.length > 0 && { ...Object.fromEntries(typed), [servers]: firstSize }),
   };
   return app.start(Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined)));
 }

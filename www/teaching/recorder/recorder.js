@@ -103,10 +103,12 @@ class Recorder {
     this.#find('.write')?.focus();
   }
 
-  /** After a reload, returns to where the user was. Otherwise the address doesn't name the recorder yet. */
+  /** After a reload or Back, returns to the user's scene and "Hold time". */
   #resume() {
     const saved = currentEntry()?.recorder;
-    if (!saved || !new URLSearchParams(location.search).has('record')) return;
+    // A recorder that opens from the menu gets its address later, and begins at the last scene.
+    const isInAddress = new URLSearchParams(location.search).has('record');
+    if (!saved || !isInAddress) return;
     this.#draft.current = Math.min(saved.scene, this.#draft.played.length - 1);
     this.#holdsTime = saved.holdsTime;
   }

@@ -108,7 +108,8 @@ function findSpot({ animation, layout: { unit, width, top, logBottom, headY } },
     const inRow = taken.filter((other) => overlap(other, row));
     let takenUpTo = 0;
     for (let x = left + box.halfWidth; x + box.halfWidth < right; x += step) {
-      if (x < takenUpTo || Math.abs(x - wanted.x) + penalty >= lowestCost) continue;
+      const isTooFar = Math.abs(x - wanted.x) + penalty >= lowestCost;
+      if (isTooFar || x < takenUpTo) continue;
       const obstacle = findObstacle(translateBox(box, { x, y }), inRow);
       if (obstacle) {
         takenUpTo = obstacle.x + obstacle.halfWidth + box.halfWidth - box.x;

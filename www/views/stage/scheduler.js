@@ -442,6 +442,7 @@ class Scheduler {
    */
   #resume(message, lastFrame, carried) {
     const { id, kind, to } = message;
+    // Few messages need this search, which would be slow for all of a crowded scene.
     const waitsThroughout = () => lastFrame.messages.some((other) => other.id === id && !other.isLost);
     // A vote for a node that already leads would be mistaken for a follower's reply to something else.
     const isLateVote = message.isVote && this.#shownNode(to)?.mark === ROLE_MARK.leader;
