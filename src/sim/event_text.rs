@@ -22,7 +22,7 @@
 
 use crate::kv::{Command, error_kind, outcome_text};
 use crate::protocol::view::Weight::{self, Detail, Key, Story};
-use crate::protocol::view::{DescribeMessage, DescribeNote, Description, EventText, Landmark, RoleMark, RoleWord};
+use crate::protocol::view::{DescribeMessage, DescribeNote, Description, Landmark, RoleMark, RoleWord};
 use crate::protocol::{Answer, NodeName, Protocol, Reaction, Sentence, impl_part, node_id, reason, sentence};
 use crate::sim::{DiskOp, Flight, Links, LossReason, Payload, Rule, SEED, SimEvent, Step, StepEvent};
 use crate::types::{MessageId, NodeId, NodeSet, Process};
@@ -43,19 +43,7 @@ impl<P: Protocol> StepEvent<P> {
     }
 
     /// The process that the event is about, and the sentence. None for events that the event list leaves out.
-    pub(crate) fn describe(&self, name: NodeName<'_>) -> Option<(Option<Process>, EventText)> {
-        match self {
-            StepEvent::Noted(node, note) => Some((Some((*node).into()), note.describe())),
-            _ => {
-                let (subject, description) = self.describe_with_kind(name)?;
-                let (_, _, text) = description.write(name);
-                Some((subject, text))
-            }
-        }
-    }
-
-    /// Like [`StepEvent::describe`], but the sentence keeps its kind and its named values.
-    pub(crate) fn describe_with_kind(&self, name: NodeName<'_>) -> Option<About> {
+    pub(crate) fn describe(&self, name: NodeName<'_>) -> Option<About> {
         match self {
             StepEvent::Noted(node, note) => Some((Some((*node).into()), note.describe_with_kind())),
             StepEvent::Sim(event) => event.describe(name, leader_role(P::VOCABULARY.roles)),

@@ -149,8 +149,9 @@ impl EventLog {
         }
         let remark = cluster.last_remark();
         for event in cluster.events() {
-            debug_assert_eq!(event.has_text(), event.describe(&|id| id.to_string()).is_some(), "{event:?}");
-            if let Some((who, text)) = event.describe_with_kind(&|id| P::node_name(cluster.config(), id)) {
+            let described = event.describe(&|id| P::node_name(cluster.config(), id));
+            debug_assert_eq!(event.has_text(), described.is_some(), "{event:?}");
+            if let Some((who, text)) = described {
                 let is_fault = matches!(event, StepEvent::Sim(event) if event.is_fault());
                 let mut marks = Marks { is_fault, is_notable: false };
                 let mut text = text.reworded(remark);
