@@ -36,6 +36,19 @@ impl System {
     }
 }
 
+/// Creates the directories n1 to n3 in `folder`. They don't store addresses, so any will do.
+fn init_directories(program: &Path, folder: &Path) -> Result<()> {
+    let arguments = ["init", "--peers", "n1=127.0.0.1:1,n2=127.0.0.1:2,n3=127.0.0.1:3", "--out"];
+    let output = Command::new(program).args(arguments).arg(folder.join("created")).output()?;
+    if !output.status.success() {
+        return Err(String::from_utf8_lossy(&output.stderr).into());
+    }
+    for name in ["n1", "n2", "n3"] {
+        std::fs::rename(folder.join("created").join(name), folder.join(name))?;
+    }
+    Ok(())
+}
+
 impl Cluster {
     pub fn start(system: System, program: &Path, disk: &Path, has_far_node: bool) -> Result<Cluster> {
         let free = (0..6).map(|_| TcpListener::bind("127.0.0.1:0")).collect::<Result<Vec<_>, _>>()?;
@@ -43,6 +56,9 @@ impl Cluster {
         let proxies = has_far_node.then(|| Proxies::start(&addresses[system.first_peer()..][..3])).transpose()?;
         drop(free);
         let folder = tempfile::TempDir::with_prefix_in("against-etcd-", disk)?;
+        if system == System::Ours {
+            init_directories(program, folder.path())?;
+        }
         let mut cluster =
             Cluster { system, addresses, proxies, program: program.into(), processes: Default::default(), folder };
         (0..3).try_for_each(|node| cluster.start_node(node)).map(|()| cluster)

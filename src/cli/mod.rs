@@ -123,6 +123,9 @@ enum Command {
     /// Start a real cluster on this machine and watch it in the web app
     #[cfg(feature = "cluster")]
     Cluster(cluster::Cluster),
+    /// Create the data directories of a new real cluster, or of a node that joins one
+    #[cfg(feature = "cluster")]
+    Init(offline::Init),
     /// Run one node of a real cluster, with real networking and storage
     #[cfg(feature = "cluster")]
     Node(node::NodeCommand),
@@ -222,6 +225,7 @@ fn print_usage(usage: clap::Error) -> ExitCode {
 
 /// Parses the arguments of the process, runs the command and returns its exit status.
 pub(crate) fn main() -> ExitCode {
+    output::fail_at_file_size_limit();
     let Cli { command, color } = match Cli::try_parse() {
         Ok(arguments) => arguments,
         Err(usage) => return output::exit_status(print_usage(usage), Printed::Commentary),
@@ -232,7 +236,7 @@ pub(crate) fn main() -> ExitCode {
         #[cfg(feature = "room")]
         Command::Master(_) => {}
         #[cfg(feature = "cluster")]
-        Command::Cluster(_) | Command::Node(_) | Command::Recover(_) => {}
+        Command::Cluster(_) | Command::Init(_) | Command::Node(_) | Command::Recover(_) => {}
         _ => output::end_when_unread(),
     }
     let printed =
@@ -262,6 +266,8 @@ pub(crate) fn main() -> ExitCode {
         Command::Steer(steer) => steer.run(),
         #[cfg(feature = "cluster")]
         Command::Cluster(cluster) => cluster.run(),
+        #[cfg(feature = "cluster")]
+        Command::Init(init) => init.run(),
         #[cfg(feature = "cluster")]
         Command::Node(node) => node.run(),
         #[cfg(feature = "cluster")]

@@ -20,27 +20,39 @@ pub(crate) fn data_folder() -> Option<PathBuf> {
 pub(crate) fn create_folder(folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     if list(folder)?.is_empty() {
-        // Both can fail for a mounted folder, whose files are private all the same.
-        let _ = keep_private(folder, 0o700);
+        keep_private_if_possible(folder, 0o700)?;
         // The folders above it may be new as well, even if another process has just made them.
         sync_ancestors(folder)?;
     }
     Ok(())
 }
 
-/// Renames a folder, and makes its new path durable.
-#[cfg(feature = "cluster")]
-pub(crate) fn rename_folder(from: &Path, to: &Path) -> io::Result<()> {
-    fs::rename(from, to)?;
-    sync_ancestors(to)
-}
-
-/// Makes the path to `folder` durable. Skips the directories above it that can't be synced, such as unreadable ones.
+/// Makes the path to `folder` durable.
 pub(crate) fn sync_ancestors(folder: &Path) -> io::Result<()> {
-    for ancestor in std::path::absolute(folder)?.ancestors() {
-        drop(sync_parent(ancestor));
+    for (height, ancestor) in std::path::absolute(folder)?.ancestors().enumerate() {
+        match sync_parent(ancestor) {
+            // A directory that this user may enter but not read can't be opened, so there is nothing to sync it with.
+            Err(error) if error.kind() == ErrorKind::PermissionDenied => {}
+            // Only the folder's own file system has to be writable.
+            Err(error) if error.kind() == ErrorKind::ReadOnlyFilesystem && height > 0 => {}
+            synced => synced?,
+        }
     }
     Ok(())
+}
+
+/// Like [`keep_private`], but accepts a mount point of another user and a file system without permissions.
+pub(crate) fn keep_private_if_possible(path: &Path, mode: u32) -> io::Result<()> {
+    unless_unsupported(keep_private(path, mode))
+}
+
+/// For a change of a file's attributes, which some file systems don't allow. A failing disk is still an error.
+pub(crate) fn unless_unsupported(change: io::Result<()>) -> io::Result<()> {
+    use ErrorKind::{InvalidInput, PermissionDenied, Unsupported};
+    match change {
+        Err(error) if matches!(error.kind(), PermissionDenied | Unsupported | InvalidInput) => Ok(()),
+        changed => changed,
+    }
 }
 
 /// On Windows, the user's data folder is private by itself.
@@ -84,12 +96,8 @@ pub(crate) fn remove(path: &Path) -> io::Result<()> {
 }
 
 /// Removes what a killed room server was writing.
-pub(crate) fn remove_partial(folder: &Path) {
-    list(folder)
-        .unwrap_or_default()
-        .iter()
-        .filter(|path| is_partial(path))
-        .for_each(|path| drop(fs::remove_file(path)));
+pub(crate) fn remove_partial(folder: &Path) -> io::Result<()> {
+    list(folder)?.iter().filter(|path| is_partial(path)).try_for_each(fs::remove_file)
 }
 
 pub(crate) fn is_partial(path: &Path) -> bool {

@@ -55,7 +55,7 @@ impl Raft {
     /// after the answer was handled, since that may have started the transfer.
     pub(super) fn track_catch_up(&mut self, config: &Config, from: NodeId) {
         // A real server has a clock, and knows by itself which followers are silent.
-        if self.is_hosted || !config.follows(KEEP_NEEDED_ENTRIES) {
+        if self.is_hosted() || !config.follows(KEEP_NEEDED_ENTRIES) {
             return;
         }
         let Some(leader) = self.as_leader() else { return };

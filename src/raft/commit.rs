@@ -104,7 +104,7 @@ impl Raft {
             // There is nothing to do: the members took effect when the entry was appended (§6).
             Content::Members(members) => out.note(Note::MembersCommitted { index, members: *members }),
             // A real server applies the commands to its own state machine, see `hosted`.
-            Content::Command { .. } if self.is_hosted => {}
+            Content::Command { .. } if self.is_hosted() => {}
             Content::Command { request, session } => {
                 let applied = match session {
                     Some(timeout) => self.state_machine.apply_once(request, entry.time, *timeout),

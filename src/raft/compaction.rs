@@ -219,7 +219,7 @@ impl Raft {
     ) {
         let data: Arc<[u8]> = self.incoming_snapshot.take().map(|incoming| incoming.data.into()).unwrap_or_default();
         // A real server decodes the data into its own state machine, see `hosted`.
-        let decoded = if self.is_hosted { Some(StateMachine::default()) } else { StateMachine::decode(&data) };
+        let decoded = if self.is_hosted() { Some(StateMachine::default()) } else { StateMachine::decode(&data) };
         let Some(state_machine) = decoded else {
             if is_new_term {
                 self.persist_term_and_vote(config, out);

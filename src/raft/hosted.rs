@@ -4,6 +4,7 @@
 use std::iter::once;
 use std::sync::Arc;
 
+use crate::kv::Request;
 use crate::protocol::{Effect, Effects, Input, Protocol};
 use crate::raft::progress::ProgressState;
 use crate::raft::state::Role;
@@ -18,9 +19,13 @@ pub(crate) struct Hosted {
 }
 
 impl Hosted {
-    pub(crate) fn start(id: NodeId, config: Config, disk: &Disk) -> Hosted {
+    /// Starts a node that knows the entries on `disk` to be committed up to `commit`. As a leader, it begins each term
+    /// with `noop`.
+    pub(crate) fn start(id: NodeId, config: Config, disk: &Disk, commit: LogIndex, noop: Arc<Request>) -> Hosted {
         let mut out = Effects::without_notes();
-        Hosted { node: Raft { is_hosted: true, ..Raft::start(id, &config, disk, &mut out) }, config, out }
+        let mut node = Raft { hosted_noop: Some(noop), ..Raft::start(id, &config, disk, &mut out) };
+        node.advance_commit(&config, commit, &mut out);
+        Hosted { node, config, out }
     }
 
     pub(crate) fn handle(&mut self, input: Input<Raft>) {
@@ -88,12 +93,6 @@ impl Hosted {
         self.node.membership.last().index
     }
 
-    /// Whether the log or the snapshot shows any members other than the founders, at present or in the past.
-    pub(crate) fn shows_membership_change(&self) -> bool {
-        let founders = Members::first(self.config.nodes);
-        self.node.membership.since(LogIndex::ZERO).any(|members| *members != founders)
-    }
-
     /// Appends an entry that repeats the current members. Returns false unless this node leads and could start a
     /// membership change now.
     pub(crate) fn repeat_members(&mut self) -> bool {
@@ -151,9 +150,9 @@ impl Hosted {
         is_newer
     }
 
-    /// Whether the node may be given this part of a snapshot. False if the part would complete a snapshot that the
-    /// server cannot decode, which the node would install without noticing. Also reserves memory for the part.
-    pub(crate) fn can_take_part(&mut self, part: &InstallSnapshot, is_readable: fn(&[u8]) -> bool) -> bool {
+    /// If this part would complete a snapshot, returns what `inspect` makes of its data. The node can't decode that
+    /// data, and would install it whatever it is. Also reserves memory for the part.
+    pub(crate) fn inspect_snapshot<T>(&mut self, part: &InstallSnapshot, inspect: fn(&[u8]) -> T) -> Option<T> {
         /// The buffer grows by at most this many times the bytes that have arrived.
         const MAX_GROWTH: usize = 16;
         let mut no_data = Vec::new();
@@ -172,13 +171,13 @@ impl Hosted {
 
         let completes_snapshot = part.offset == received as u64 && with_part == total;
         if !completes_snapshot {
-            return true;
+            return None;
         }
         // Try the part in place, which avoids a copy of the snapshot. The node appends it for good when it handles it.
         data.extend_from_slice(&part.part);
-        let can_take = is_readable(data);
+        let result = inspect(data);
         data.truncate(received);
-        can_take
+        Some(result)
     }
 }
 

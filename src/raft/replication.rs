@@ -59,7 +59,8 @@ fn is_next_batch_large(config: &Config, log: &Log, next: LogIndex) -> bool {
 impl Raft {
     /// Appends an entry without a command (§8).
     pub(super) fn append_noop(&mut self, out: Out<'_>) -> Batch {
-        self.append_entry(Content::Command { request: Request::noop(), session: None }, out)
+        let request = self.hosted_noop.clone().unwrap_or_else(Request::noop);
+        self.append_entry(Content::Command { request, session: None }, out)
     }
 
     /// Appends an entry that no client has requested. Unlike a request, it is never refused because of its size.

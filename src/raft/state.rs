@@ -42,8 +42,8 @@ pub struct Raft {
     pub(super) applied: LogIndex,
     /// The result of the first `applied` entries.
     pub(super) state_machine: StateMachine,
-    /// Whether a server applies the committed commands to a state machine of its own, see `hosted`.
-    pub(super) is_hosted: bool,
+    /// Set if the node runs in a real server, see `hosted`: the no-op with which it begins its terms there.
+    pub(super) hosted_noop: Option<Arc<Request>>,
     /// Whether this node heard from a leader within the minimum election timeout (dissertation, §4.2.3).
     pub(super) heard_leader_recently: bool,
     /// Whether it only assumes that, because it has heard no leader since it started. This changes nothing but texts.
@@ -298,7 +298,7 @@ impl Raft {
             commit: snapshot_index,
             applied: snapshot_index,
             state_machine,
-            is_hosted: false,
+            hosted_noop: None,
             heard_leader_recently: false,
             assumes_leader_contact: false,
             election_attempts: 0,
@@ -319,6 +319,11 @@ impl Raft {
         }
         node.reset_election_timer(config, out);
         node
+    }
+
+    /// Whether a server applies the committed commands to a state machine of its own.
+    pub(super) fn is_hosted(&self) -> bool {
+        self.hosted_noop.is_some()
     }
 
     /// The current members: those of the latest entry that changes them, committed or not (§6).

@@ -58,13 +58,11 @@ impl Backlog {
         self.bytes += bytes;
     }
 
-    /// Records that the oldest `count` writes are now durable.
+    /// Records that the oldest `count` writes are now durable. There must be at least one.
     pub(super) fn flush(&mut self, count: usize, now: Instant) {
-        if count > 0 {
-            self.last_wait = self.wait(now);
-            if self.last_wait >= SLOW_TIME {
-                self.unreported_wait = self.unreported_wait.max(Some(self.last_wait));
-            }
+        self.last_wait = self.wait(now);
+        if self.last_wait >= SLOW_TIME {
+            self.unreported_wait = self.unreported_wait.max(Some(self.last_wait));
         }
         for write in self.pending.drain(..count) {
             self.bytes -= write.bytes;

@@ -10,6 +10,8 @@
 //! - A leader compares what a peer has committed or acknowledged with its own log. The follower can't do that alone,
 //!   because it can't tell a leader whose log is too short from a message that is merely late.
 //!
+//! Neither check reaches entries that the leader has compacted. `lineage.rs` compares those.
+//!
 //! Without an operator's mistake, neither check ever fails. That follows from Log Matching and Leader Completeness.
 
 use super::wire::{Extension, Frame, Prefix};

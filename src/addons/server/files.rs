@@ -22,8 +22,6 @@ pub(super) const OTHER_CONTENT: &str = "its content is not what the node wrote";
 pub(crate) trait Folder: Send + Sync {
     /// The path of a file, for error messages.
     fn path(&self, name: &str) -> String;
-    /// Durably creates the directory itself, if somebody has deleted or moved it.
-    fn create_if_missing(&self) -> io::Result<()>;
     fn names(&self) -> io::Result<Vec<String>>;
     fn read(&self, name: &str) -> io::Result<Vec<u8>>;
     fn stat(&self, name: &str) -> io::Result<Stat>;
@@ -34,6 +32,8 @@ pub(crate) trait Folder: Send + Sync {
     fn create_overwritable(&self, name: &str) -> io::Result<Box<dyn File>>;
     /// Syncs a file that another program may have written.
     fn sync_file(&self, name: &str) -> io::Result<()>;
+    /// Gives the durable content of a file that never changes a second name, which must not exist yet.
+    fn link(&self, from: &str, to: &str) -> io::Result<()>;
     fn rename(&self, from: &str, to: &str) -> io::Result<()>;
     fn remove(&self, name: &str) -> io::Result<()>;
     /// Syncs the directory itself, which makes earlier creations, renames and removals durable.
@@ -142,7 +142,7 @@ pub(super) struct Reader {
     bytes: Vec<u8>,
     pub position: usize,
     /// The file's modification time before it was read.
-    modified: Option<SystemTime>,
+    modified: SystemTime,
 }
 
 impl Reader {
@@ -150,14 +150,13 @@ impl Reader {
     pub(super) fn open(folder: &dyn Folder, name: &str) -> Result<Option<Reader>, ReadError> {
         let path = folder.path(name);
         let line = format_line(name);
-        let modified = folder.stat(name).ok().map(|stat| stat.modified);
-        match folder.read(name) {
+        match folder.stat(name).and_then(|stat| Ok((stat.modified, folder.read(name)?))) {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(ReadError::io(folder, name, error)),
-            Ok(bytes) if bytes.starts_with(line.as_bytes()) => {
+            Ok((modified, bytes)) if bytes.starts_with(line.as_bytes()) => {
                 Ok(Some(Reader { path, bytes, position: line.len(), modified }))
             }
-            Ok(bytes) if line.as_bytes().starts_with(&bytes) => Err(ReadError::lost(&path, "is truncated")),
+            Ok((_, bytes)) if line.as_bytes().starts_with(&bytes) => Err(ReadError::lost(&path, "is truncated")),
             Ok(_) => {
                 let problem = format!(
                     "does not begin with `{}`, so it is damaged, comes from a newer release, or is not a node's file",
@@ -196,7 +195,7 @@ impl Reader {
     }
 
     pub(super) fn fingerprint(&self) -> Fingerprint {
-        let mut fingerprint = Fingerprint { modified: self.modified, ..Fingerprint::default() };
+        let mut fingerprint = Fingerprint { modified: Some(self.modified), ..Fingerprint::default() };
         fingerprint.add(&self.bytes);
         fingerprint
     }

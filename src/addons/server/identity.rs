@@ -1,9 +1,9 @@
 //! Who a node is, and which cluster it belongs to.
 //!
 //! Two clusters often have the same name and the same founders, and then their logs also have the same terms and
-//! indexes. Raft takes such entries for equal. So the first leader proposes a random *cluster ID*, and takes no write
-//! before it knows the committed one, so that the followers learn it with the first write. From then on, each frame
-//! carries it.
+//! indexes. Raft takes such entries for equal. So each cluster has a random *cluster ID*, which every frame carries.
+//! `init` writes it into all directories as their first entry. In a cluster that has none, such as one that `cluster`
+//! has just created, the first leader proposes it and takes no write before it is committed.
 //!
 //! A cluster that `recover` has founded needs more than a new ID, because a node that doesn't know its own ID follows
 //! anybody, and the former nodes may run any release. So its ID is also part of its name: `default@0123456789abcdef`.
@@ -12,7 +12,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 
 use super::joining::JoinPoint;
 use super::machine::{ID_KEY, Machine};
@@ -24,14 +24,11 @@ use crate::types::{LogIndex, NodeId, excerpt};
 /// Comes before the ID in the name of a recovered cluster. A name that an operator chooses can't contain it.
 pub(super) const ID_SEPARATOR: char = '@';
 
+pub(super) const DEFAULT_NAME: &str = "default";
+
 /// The part of a cluster's name that its operator has chosen.
 pub(super) fn chosen_name(cluster: &str) -> &str {
     cluster.split_once(ID_SEPARATOR).map_or(cluster, |(chosen, _)| chosen)
-}
-
-/// Whether `recover` has founded the cluster with this name.
-pub(super) fn is_recovered(cluster: &str) -> bool {
-    cluster.contains(ID_SEPARATOR)
 }
 
 /// Whose folder it is.
@@ -44,11 +41,11 @@ pub(crate) struct Identity {
 }
 
 impl Identity {
-    /// Whether a node that is started with this identity may use the directory of `owner`. The command line may omit
+    /// Whether a node that is started with this `--id` and `--cluster` may use the directory. The command line may omit
     /// the ID of a recovered cluster, so that existing start scripts keep working.
-    pub(super) fn may_open(&self, owner: &Identity) -> bool {
-        let is_same_cluster = self.cluster == owner.cluster || self.cluster == chosen_name(&owner.cluster);
-        self.node == owner.node && is_same_cluster
+    pub(super) fn matches(&self, node: NodeId, cluster: &str) -> bool {
+        let is_same_cluster = cluster == self.cluster || cluster == chosen_name(&self.cluster);
+        node == self.node && is_same_cluster
     }
 
     /// Says that `recover` has separated the clusters of this node and another one, if that is so.
@@ -113,14 +110,6 @@ pub(super) fn different_ids(node: NodeId, own: impl fmt::Display, peer: NodeId, 
 pub(crate) struct Facts {
     pub join_point: Option<JoinPoint>,
     pub cluster_id: Option<ClusterId>,
-    /// Whether a founder has ever seen other members than the founders. A snapshot hides a change that was undone.
-    #[serde(deserialize_with = "false_if_missing")]
-    pub has_seen_membership_change: bool,
-}
-
-/// Reads a last field that release 0.1.3 doesn't write. That release in turn ignores the end of the record.
-fn false_if_missing<'de, D: Deserializer<'de>>(field: D) -> Result<bool, D::Error> {
-    Ok(bool::deserialize(field).unwrap_or(false))
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -220,20 +220,21 @@ impl Machine {
         true
     }
 
-    /// The data of a snapshot. Equal logs give equal bytes, which lets a new leader continue a snapshot transfer.
-    pub(super) fn encode(&self) -> Arc<[u8]> {
+    /// The data of a snapshot, followed by `lineage`. Equal logs give equal bytes, which lets a new leader continue a
+    /// snapshot transfer.
+    pub(super) fn encode(&self, lineage: &[u8]) -> Arc<[u8]> {
         let pairs: Vec<_> = self.pairs().collect();
         let outcomes: Vec<_> = self.outcomes.iter().flat_map(|shard| shard.iter()).collect();
         let state = (self.writes_with_id, pairs, outcomes);
         // Measure first and encode in place. Growing a vector and copying it would take three times the memory.
         let size = postcard::serialized_size(&state).expect("all lengths are known");
-        let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, size).collect();
+        let mut bytes: Arc<[u8]> = std::iter::repeat_n(0, size).chain(lineage.iter().copied()).collect();
         postcard::to_slice(&state, Arc::make_mut(&mut bytes)).expect("it has this size");
         bytes
     }
 
     /// The same bytes as [`Machine::encode`], a shard at a time, for a caller that needn't hold all of them.
-    pub(super) fn encode_in_parts(&self) -> impl Iterator<Item = Vec<u8>> {
+    pub(super) fn encode_in_parts(&self, lineage: &[u8]) -> impl Iterator<Item = Vec<u8>> {
         // postcard writes a list as its length followed by its items.
         let outcome_count: usize = self.outcomes.iter().map(|shard| shard.len()).sum();
         let pairs = self.stores.iter().map(|store| encode_each(store.iter().map(|pair| (&pair.key, &pair.value))));
@@ -241,7 +242,8 @@ impl Machine {
         let parts = once(encode_each([(self.writes_with_id, self.keys)]))
             .chain(pairs)
             .chain(once(encode_each([outcome_count])))
-            .chain(outcomes);
+            .chain(outcomes)
+            .chain(once(lineage.to_vec()));
         parts.filter(|part| !part.is_empty())
     }
 
@@ -269,18 +271,6 @@ impl Machine {
             machine.apply(request);
         }
         Ok(machine)
-    }
-
-    /// Whether this write has left its mark: its request ID is remembered, or its key is as the write would leave it.
-    pub(super) fn reflects(&self, request: &Request) -> bool {
-        if let Some(outcome) = request_id(request).and_then(|id| self.earlier_outcome(id)) {
-            return outcome.digest == digest(request);
-        }
-        match &request.command {
-            Command::Put { key, value } => self.get(key) == Ok(Some(value.clone())),
-            Command::Delete { key } => !self.find(key).exists,
-            Command::Get { .. } | Command::Noop => true,
-        }
     }
 
     pub(super) fn decode(bytes: &[u8]) -> Option<Machine> {

@@ -33,10 +33,11 @@
 //!
 //! # A name and its disk
 //!
-//! Raft assumes that a node keeps its name and its disk together, which an operator can easily break. Four files guard
-//! that assumption, and each explains its rule: `joining.rs` for a name that is used again, `synced.rs` for the end of
-//! a log, `identity.rs` for the folder of another cluster, and `digests.rs` for an old copy of a folder. What they
-//! store follows the fields of disk format 1, and may be missing from the directory of an earlier release.
+//! Raft assumes that a node keeps its name and its disk together, which an operator can easily break. So a node never
+//! creates its directory, and five files guard the assumption. Each explains its rule: `joining.rs` for a name that is
+//! used again, `synced.rs` for the end of a log, `identity.rs` for the folder of another cluster, and `digests.rs` and
+//! `lineage.rs` for an old copy of a folder. What they store follows the fields of disk format 1, and may be missing
+//! from the directory of an earlier release. Where they can't decide, `storage/discarded.rs` keeps the data.
 //!
 //! | file | content |
 //! | --- | --- |
@@ -46,14 +47,14 @@
 //! | `backlog.rs` | writes on their way to the disk, and the messages that wait for them |
 //! | `snapshots.rs`, `transfers.rs` | when to take a snapshot; how to send one quickly |
 //! | `storage/`, `files.rs`, `record.rs` | log and snapshot; the form of a file; of a record |
-//! | `digests.rs`, `identity.rs`, `joining.rs`, `synced.rs` | the four guards |
+//! | `digests.rs`, `identity.rs`, `joining.rs`, `lineage.rs`, `synced.rs` | the five guards |
 //! | `recovery/` | founds a new cluster from the directories of stopped nodes |
 //! | `remedies.rs` | the advice in error messages |
 //! | `wire.rs` | the frames between nodes |
 //! | `status.rs`, `metrics.rs`, `watch.rs` | what a node tells its operator, Prometheus and the page |
 //! | `node/` | the command `node`: sockets, routes, threads and the real folder |
 //! | `cluster/` | the command `cluster`, which starts several nodes and serves their page |
-//! | `offline/` | the commands `recover` and `dump`, which read the directories of stopped nodes |
+//! | `offline/` | the commands `init`, `recover` and `dump`, which create and read directories without running a node |
 
 mod backlog;
 mod digests;
@@ -61,6 +62,7 @@ mod files;
 mod goals;
 mod identity;
 mod joining;
+mod lineage;
 mod machine;
 mod metrics;
 mod reads;
@@ -96,6 +98,7 @@ pub(crate) use storage::{Batch, Storage};
 pub(crate) use wire::Packet;
 
 use crate::kv::KvError;
+use crate::raft::Entry;
 use crate::types::{ClientId, Text};
 
 /// docs/limits.md states these numbers. An entry cannot be split, so the largest key and value must fit into one frame.
@@ -116,6 +119,13 @@ const WITHOUT_ID: ClientId = ClientId(2);
 const READS: ClientId = ClientId(3);
 /// A joining node's requests for its join point.
 const JOINING: ClientId = ClientId(4);
+/// The no-op with which a leader begins its term. The number is random.
+const LEADER_NOOP: ClientId = ClientId(5);
+
+/// Whether a client has asked for this entry, so that losing it could lose an acknowledged write.
+fn is_client_write(entry: &Entry) -> bool {
+    entry.request().is_some_and(|request| matches!(request.origin, Some((WITH_ID | WITHOUT_ID, _))))
+}
 
 /// What a put does if its key has a value.
 #[derive(Clone, Copy, PartialEq)]

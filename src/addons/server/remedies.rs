@@ -8,10 +8,14 @@ use std::fmt::Display;
 use std::io::{self, ErrorKind};
 use std::path::Path;
 
+use crate::host::program;
+use crate::types::NodeId;
+
 /// The title of a section in docs/real-cluster/operations.md. tests/addons/server/remedies.rs follows each one.
 #[derive(Clone, Copy)]
 pub(super) struct Procedure(&'static str);
 
+const START_CLUSTER: Procedure = Procedure("Start a cluster");
 pub(super) const ADD_NODE: Procedure = Procedure("Add a node");
 /// For a node that hasn't started, and whose files may be intact elsewhere.
 pub(super) const USE_LAST_DIRECTORY: Procedure = Procedure("Restart from the last directory");
@@ -32,6 +36,16 @@ pub(super) fn advise(observation: impl Display, Procedure(title): Procedure) -> 
     format!(
         "{observation}. Keep every data directory, and follow \"{title}\" in the manual \
          (docs/real-cluster/operations.md#{anchor})"
+    )
+}
+
+/// The whole message about a `--data` without any files of a node. Usually the path is wrong, so `init` comes last.
+pub(super) fn advise_on_empty_directory(observation: impl Display, node: NodeId) -> String {
+    let advice = advise(format!("{observation}. If {node} has run before, check --data"), USE_LAST_DIRECTORY);
+    let [Procedure(start), Procedure(add)] = [START_CLUSTER, ADD_NODE];
+    format!(
+        "{advice}. If {node} has never run, `{} init` creates its directory: see \"{start}\" or \"{add}\"",
+        program()
     )
 }
 

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use super::lineage::Lineage;
 use super::machine::Machine;
 use super::storage::Files;
 use super::{Reply, RequestError};
@@ -26,6 +27,7 @@ pub(crate) struct SnapshotJob {
     base: Base,
     members: Members,
     machine: Machine,
+    lineage: Lineage,
     files: Files,
     is_encoding: Arc<AtomicBool>,
 }
@@ -37,7 +39,7 @@ impl SnapshotJob {
     /// Encodes the state machine and writes it to disk. This is slow, so run it on another thread.
     pub(crate) fn run(self) -> Result<TakenSnapshot, String> {
         self.is_encoding.store(true, Ordering::Relaxed);
-        let snapshot = Snapshot::new(self.base, self.members, self.machine.encode());
+        let snapshot = Snapshot::new(self.base, self.members, self.machine.encode(&self.lineage.encode()));
         // Release the copy before the slow part. While it exists, the node has to copy each shard that it changes.
         drop(self.machine);
         self.is_encoding.store(false, Ordering::Relaxed);
@@ -172,14 +174,16 @@ impl Snapshots {
             base,
             members: core.committed_members(),
             machine: machine.clone(),
+            lineage: Lineage::up_to(base.index, core.snapshot(), core.log()),
             files: self.files.clone(),
             is_encoding: self.is_encoding.clone(),
         })
     }
 
     /// Hands a finished snapshot to the core, which compacts its log. `running` holds the followers that may still
-    /// catch up from the log.
-    pub(super) fn finish(&mut self, core: &mut Hosted, TakenSnapshot(snapshot): TakenSnapshot, running: NodeSet) {
+    /// catch up from the log. Returns a warning if it can't delete a snapshot that has become useless.
+    pub(super) fn finish(&mut self, core: &mut Hosted, taken: TakenSnapshot, running: NodeSet) -> Option<String> {
+        let TakenSnapshot(snapshot) = taken;
         self.is_running = false;
         let index = snapshot.index;
         let keep = entries_to_keep(core, &snapshot, running);
@@ -187,11 +191,12 @@ impl Snapshots {
         // through the compaction, so that another thread can free it.
         let old_data = (core.log().clone(), core.snapshot().cloned());
         let is_adopted = core.compact(snapshot, keep);
-        if !is_adopted {
-            // A snapshot from the leader overtook this one while it was being written.
-            self.files.discard_snapshot(index);
-        }
         drop(std::thread::Builder::new().spawn(move || drop(old_data)));
+        if is_adopted {
+            return None;
+        }
+        // A snapshot from the leader overtook this one while it was being written.
+        self.files.remove_prepared_snapshot(index).err()
     }
 }
 

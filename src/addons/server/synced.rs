@@ -1,8 +1,11 @@
-//! The file `synced`, which says how much of the log is known to be on the disk.
+//! The file `synced`, which says how much of the log is known to be on the disk, and how much to be committed.
 //!
 //! Damage to the end of a log looks exactly like a write that a crash has torn, so the log alone cannot tell whether
 //! the node has acknowledged what is missing. The mark is written after each fsync of the log, and is therefore a lower
 //! bound. It may lag after a power cut, and so needs an fsync of its own only now and then.
+//!
+//! Raft doesn't need the commit index after a restart, but `digests.rs` does: without it, a leader that lacks committed
+//! entries looks like one that repairs an ordinary conflict. It is a lower bound, too.
 
 use std::io;
 use std::time::{Duration, Instant};
@@ -11,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use super::files::{File, Folder, Mismatch, OTHER_CONTENT, ReadError};
 use super::record;
+use super::wire::Prefix;
 
 pub(super) const NAME: &str = "synced";
 const FORMAT: u8 = 1;
@@ -38,14 +42,24 @@ impl Mark {
     }
 }
 
-/// Returns the stored mark. If the file is missing or unreadable, returns the default mark, which every log satisfies:
-/// release 0.1.2 writes no such file, and a power cut can tear it.
-pub(super) fn read(folder: &dyn Folder) -> Mark {
-    let bytes = folder.read(NAME).unwrap_or_default();
-    match record::content(&bytes, 0).and_then(|content| postcard::from_bytes(content).ok()) {
-        Some((FORMAT, mark)) => mark,
-        _ => Mark::default(),
-    }
+/// The content of the file. The default is satisfied by every log.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Synced {
+    pub mark: Mark,
+    /// Its digest shows whether it applies to the log beside it.
+    pub committed: Prefix,
+}
+
+/// Returns the default if the file is missing or damaged: release 0.1.2 writes none, and a power cut can tear it.
+pub(super) fn read(folder: &dyn Folder) -> Result<Synced, ReadError> {
+    let bytes = match folder.read(NAME) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Vec::new(),
+        read => read.map_err(|error| ReadError::io(folder, NAME, error))?,
+    };
+    let decoded = record::content(&bytes, 0).and_then(|content| postcard::take_from_bytes(content).ok());
+    let Some(((FORMAT, mark), rest)) = decoded else { return Ok(Synced::default()) };
+    // Release 0.1.7 neither writes nor reads the rest.
+    Ok(Synced { mark, committed: postcard::from_bytes(rest).unwrap_or_default() })
 }
 
 /// Keeps the file up to date.
@@ -53,23 +67,26 @@ pub(super) struct Marker {
     file: Box<dyn File>,
     /// What the file must contain: the last mark, and the rest of an earlier one if that was longer.
     written: Vec<u8>,
+    is_synced: bool,
     /// When the first mark was written that is not synced yet.
     unsynced_since: Option<Instant>,
 }
 
 impl Marker {
-    pub(super) fn create(folder: &dyn Folder, mark: Mark) -> io::Result<Marker> {
-        let mut marker = Marker { file: folder.create_overwritable(NAME)?, written: Vec::new(), unsynced_since: None };
-        marker.write(mark)?;
+    pub(super) fn create(folder: &dyn Folder, content: Synced) -> io::Result<Marker> {
+        let file = folder.create_overwritable(NAME)?;
+        let mut marker = Marker { file, written: Vec::new(), is_synced: false, unsynced_since: None };
+        marker.write(content)?;
         // Creating the file emptied it, and an empty file would let an old copy of the log pass.
         marker.sync()?;
         Ok(marker)
     }
 
     /// Replaces the mark, without syncing it.
-    pub(super) fn write(&mut self, mark: Mark) -> io::Result<()> {
+    pub(super) fn write(&mut self, Synced { mark, committed }: Synced) -> io::Result<()> {
+        self.is_synced = false;
         let mut bytes = Vec::with_capacity(64);
-        record::push(&mut bytes, 0, &(FORMAT, mark));
+        record::push(&mut bytes, 0, &(FORMAT, mark, committed));
         self.file.overwrite(&bytes)?;
         bytes.extend(self.written.iter().skip(bytes.len()));
         self.written = bytes;
@@ -96,7 +113,11 @@ impl Marker {
     }
 
     pub(super) fn sync(&mut self) -> io::Result<()> {
-        self.unsynced_since = None;
-        self.file.sync()
+        if !self.is_synced {
+            self.file.sync()?;
+            self.is_synced = true;
+            self.unsynced_since = None;
+        }
+        Ok(())
     }
 }

@@ -33,7 +33,7 @@ pub(crate) enum Frame {
 }
 
 /// Identifies the content of a log, from its first entry up to `last`.
-#[derive(Clone, Copy, PartialEq, Debug, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Prefix {
     pub last: LogIndex,
     #[serde(with = "postcard::fixint::le")]

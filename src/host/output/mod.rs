@@ -28,3 +28,10 @@ pub(crate) use streams::{
     report_loss, stderr_of_child,
 };
 pub(crate) use text::{printable, quoted, quoted_path, shortened};
+
+/// By default, a write beyond the file size limit kills the process without a message. Once its signal has a handler,
+/// the write fails instead, and is reported like any other.
+pub(crate) fn fail_at_file_size_limit() {
+    #[cfg(unix)]
+    signal_hook::flag::register(signal_hook::consts::SIGXFSZ, std::sync::Arc::default()).expect("it can be caught");
+}

@@ -29,6 +29,7 @@ fn nodes_and_their_temporary_folder_end_with_the_command() {
         let folder = temporary_folder();
         let mut cluster = shell(folder.path(), "cluster --nodes 2");
         client(&mut cluster, "Watch").expect("GET /cluster/nodes.json → 200 \"id\":\"n2\"");
+        cluster.line_after("Ctrl-C ends the cluster and deletes its data.").unwrap();
         let (mut second, pid) = (client(&mut cluster, "n2 listens"), pid(&mut cluster, "n2"));
         second.expect(&format!("GET /v1/status → 200 \"pid\":{pid},"));
         // After SIGKILL, whether a suspended node ends depends on the process that adopts it.
@@ -63,9 +64,20 @@ fn a_killed_node_starts_again_as_printed_and_data_stays() {
     let mut watcher = shell(folder.path(), &format!("cluster --watch n2={address} --secret-file secret"));
     let mut page = client(&mut watcher, "Watch");
     for process in [&mut cluster, &mut watcher] {
-        process.line_after("Ctrl-C ends").unwrap();
-        assert!(process.stdout().contains("any program on this computer can read keys and values"));
+        let key = process.line_after("/cluster/#key=").unwrap();
+        let mut viewer = client(process, "Watch");
+        let host = viewer.headers.clone();
+        for (token, status) in [("", 401), (&key[1..], 401), (&key, 200), (secret, 200)] {
+            viewer.headers = format!("{host}authorization: Bearer {token}\r\n");
+            viewer.expect(&format!("GET /cluster/nodes.json → {status}"));
+        }
+        // The key is only for watching.
+        let mut writer = Client::new(address);
+        writer.headers += &format!("authorization: Bearer {key}\r\n");
+        writer.expect("DELETE /v1/keys/x → 401");
     }
+    page.expect("GET /cluster/nodes.json → 401");
+    page.headers += &format!("authorization: Bearer {secret}\r\n");
     wait_for("all nodes", || {
         (page.insist("GET", "/cluster/nodes.json", None).1["nodes"][2]["state"] == "up").then_some(())
     });
@@ -227,7 +239,7 @@ fn a_first_run_that_was_interrupted_is_completed() {
     let obstacle = folder.path().join("demo/n2");
     std::fs::create_dir(folder.path().join("demo")).unwrap();
     std::fs::write(&obstacle, "").unwrap();
-    assert!(shell(folder.path(), "cluster --data demo").wait_for_end().1.contains("n2 could not start"));
+    assert!(shell(folder.path(), "cluster --data demo").wait_for_end().1.contains("cannot use demo/n2"));
     std::fs::remove_file(obstacle).unwrap();
     let mut cluster = shell(folder.path(), "cluster --data demo");
     client(&mut cluster, "n3 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
@@ -241,7 +253,8 @@ fn a_cluster_that_has_lost_its_majority_is_recovered_and_then_repaired() {
     client(&mut cluster, "n2 listens").expect(r#"PUT /v1/keys/x?id=1 {"value":"7"} → 200"#);
     stop(cluster);
     std::fs::remove_dir_all(folder.path().join("demo/n1")).unwrap();
-    let report = recover(&[&folder.path().join("demo")], folder.path(), "n1=localhost:1,n2=localhost:2,n3=localhost:3");
+    let report =
+        recover(&[&folder.path().join("demo")], folder.path(), "n1=localhost:1,n2=localhost:2,n3=localhost:3", &[]);
     let (_, options) = report.split_once("raft-playground cluster ").unwrap();
 
     std::fs::remove_dir_all(folder.path().join("new/n3")).unwrap();

@@ -102,14 +102,53 @@ pub(crate) fn shell_in(directory: &Path, script: &str) -> Command {
     shell
 }
 
+pub(crate) const ACCEPT_LOSS: &str = "--accept-data-loss";
+
 /// Runs `recover` with the output `new` in `parent`, and returns its report.
 #[track_caller]
-pub(crate) fn recover(directories: &[&Path], parent: &Path, peers: &str) -> String {
+pub(crate) fn recover(directories: &[&Path], parent: &Path, peers: &str, options: &[&str]) -> String {
     let mut recover = command(PROGRAM);
     recover.arg("recover").args(directories).arg("--out").arg(parent.join("new")).args(["--peers", peers]);
-    let output = recover.output().unwrap();
+    let output = recover.args(options).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).unwrap()
+}
+
+/// Runs `init` with those of a node's `arguments` that it takes, and returns its standard error if it fails.
+pub(crate) fn init(options: &[&str], out: &Path, arguments: &[&str]) -> Result<(), String> {
+    let mut program = command(PROGRAM);
+    program.arg("init").args(options).arg("--out").arg(out);
+    for (position, argument) in arguments.iter().enumerate() {
+        if ["--peers", "--cluster"].iter().any(|name| argument.starts_with(name)) {
+            program.args(&arguments[position..][..if argument.contains('=') { 1 } else { 2 }]);
+        }
+    }
+    let output = program.output().unwrap();
+    if output.status.success() { Ok(()) } else { Err(String::from_utf8(output.stderr).unwrap()) }
+}
+
+/// Creates a cluster for nodes with these `arguments`, and moves its directories into `parent`.
+pub(crate) fn init_cluster(parent: &Path, arguments: &[&str]) {
+    let created = parent.join("created");
+    init(&[], &created, arguments).unwrap();
+    for node in std::fs::read_dir(&created).unwrap().map(Result::unwrap).filter(|entry| entry.path().is_dir()) {
+        std::fs::rename(node.path(), parent.join(node.file_name())).unwrap();
+    }
+    std::fs::remove_dir_all(created).unwrap();
+}
+
+/// Puts the files of one founder of a new cluster into `data`, which may exist.
+pub(crate) fn init_founder(id: &str, data: &Path, arguments: &[&str]) {
+    let folder = temporary_folder();
+    init_cluster(folder.path(), arguments);
+    std::fs::create_dir_all(data).unwrap();
+    std::fs::rename(folder.path().join(id).join("wal"), data.join("wal")).unwrap();
+}
+
+/// Repeats `init --join` until the cluster has a leader that confirms it.
+#[track_caller]
+pub(crate) fn init_joiner(id: &str, data: &Path, arguments: &[&str]) {
+    wait_for("init --join", || init(&["--join", id], data, arguments).ok());
 }
 
 /// The commands in a report of `recover` that start one node each.
@@ -243,6 +282,25 @@ impl Node {
         Node::start_with(command(PROGRAM), id, data, arguments)
     }
 
+    /// Starts a founder of a cluster that is created for it alone.
+    pub(crate) fn found(id: &str, data: &Path, arguments: &[&str]) -> Node {
+        init_founder(id, data, arguments);
+        Node::start(id, data, arguments).unwrap()
+    }
+
+    /// Starts a new node that waits to be added to the running cluster in its `--peers`.
+    pub(crate) fn join(id: &str, data: &Path, arguments: &[&str]) -> Node {
+        init_joiner(id, data, arguments);
+        Node::start(id, data, arguments).unwrap()
+    }
+
+    /// Kills the node, which must have been removed, and lets it join again from the new directory `data`.
+    pub(crate) fn rejoin(&mut self, data: &Path) {
+        self.kill();
+        let arguments: Vec<_> = self.arguments.iter().map(String::as_str).collect();
+        *self = Node::join(&self.id, data, &arguments);
+    }
+
     /// `program` gets the node's arguments. It may have variables, or be a shell that sets limits.
     pub(crate) fn start_with(mut program: Command, id: &str, data: &Path, arguments: &[&str]) -> Result<Node, Ended> {
         program.args(["node", "--end-with-stdin", "--id", id, "--data"]).arg(data).args(arguments);
@@ -374,6 +432,7 @@ impl Cluster {
         let peers: Vec<_> = ports.iter().zip(1..).map(|(port, n)| format!("n{n}={}", port.address)).collect();
         let peers = peers.join(",");
         let arguments = [&["--peers", &peers], arguments].concat();
+        init_cluster(folder.path(), &arguments);
         let start = |id: String| Node::start(&id, &folder.path().join(&id), &arguments).unwrap();
         Cluster { nodes: (1..=count).map(|n| start(format!("n{n}"))).collect(), ports, folder }
     }

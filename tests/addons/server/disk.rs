@@ -6,7 +6,7 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::common::{Cluster, Node, PROGRAM, command, copy_folder, temporary_folder, wait_for};
+use crate::common::{Cluster, Node, PROGRAM, command, copy_folder, init_founder, temporary_folder, wait_for};
 
 const ALONE: &[&str] = &["--peers", "n1=127.0.0.1:0"];
 
@@ -76,7 +76,7 @@ fn a_node_deletes_and_overwrites_only_its_own_files() {
     for name in own.iter().chain(&foreign) {
         fs::write(folder.path().join(name), "mine").unwrap();
     }
-    let mut node = Node::start("n1", folder.path(), &[ALONE, &["--join"]].concat()).unwrap();
+    let mut node = Node::found("n1", folder.path(), ALONE);
     node.kill();
     assert!(own.iter().all(|name| !folder.path().join(name).exists()));
     for name in foreign {
@@ -95,6 +95,7 @@ fn a_node_deletes_and_overwrites_only_its_own_files() {
 fn a_full_disk_stops_the_node_and_loses_no_acknowledged_write() {
     let (folder, mut shell) = (temporary_folder(), command("sh"));
     shell.args(["-c", r#"ulimit -f 40 && exec "$0" "$@""#, PROGRAM]);
+    init_founder("n1", folder.path(), ALONE);
     let mut node = Node::start_with(shell, "n1", folder.path(), ALONE).unwrap();
     let (mut client, body) = (node.client(), format!(r#"{{"value":"{}"}}"#, "x".repeat(3000)));
     let answers =
@@ -108,16 +109,19 @@ fn a_full_disk_stops_the_node_and_loses_no_acknowledged_write() {
     stored.iter().for_each(|(key, _)| assert_eq!(node.client().insist("GET", &format!("/v1/keys/{key}"), None).0, 200));
 }
 
+fn has_strace() -> bool {
+    command("strace").arg("true").output().is_ok_and(|traced| traced.status.success())
+}
+
 #[test]
 fn every_new_or_copied_folder_is_synced_into_its_parent() {
-    if !command("strace").arg("true").output().is_ok_and(|traced| traced.status.success()) {
+    if !has_strace() {
         return println!("skipped: only strace can see an fsync, and it does not run here");
     }
     let (folder, mut strace) = (temporary_folder(), command("strace"));
-    strace.args(["-f", "-y", "-e", "trace=fsync,mkdir,mkdirat,listen", PROGRAM]).current_dir(&folder);
-    let node = Node::start_with(strace, "n1", "a/b/c".as_ref(), ALONE).unwrap();
-    let calls = wait_for("the trace", || Some(node.stderr()).filter(|calls| calls.contains("listen(")));
-    let (top, (_, calls)) = (folder.path().canonicalize().unwrap(), calls.rsplit_once("mkdir").unwrap());
+    strace.args(["-f", "-y", "-e", "trace=fsync,rename,renameat,renameat2", PROGRAM]).current_dir(&folder);
+    let calls = String::from_utf8(strace.args(["init", "--out", "a/b/c"]).output().unwrap().stderr).unwrap();
+    let (top, (_, calls)) = (folder.path().canonicalize().unwrap(), calls.rsplit_once("rename").unwrap());
     for parent in [top.join("a/b"), top.join("a"), top.clone()] {
         assert!(calls.contains(&format!("<{}>", parent.display())), "{} is not synced", parent.display());
     }
@@ -137,9 +141,34 @@ fn every_new_or_copied_folder_is_synced_into_its_parent() {
 }
 
 #[test]
+fn no_failed_fsync_is_ignored() {
+    if !has_strace() {
+        return println!("skipped: only strace can make an fsync fail, and it does not run here");
+    }
+    let stored = format!("{}/tests/released/node-1", env!("CARGO_MANIFEST_DIR"));
+    let folder = temporary_folder();
+    copy_folder(stored.as_ref(), &folder.path().join("old"));
+    for arguments in ["init --out new", "recover old --out new --peers n1=127.0.0.1:0"] {
+        // Fails each fsync in turn, until the command has fewer of them.
+        for call in 1.. {
+            let mut strace = command("strace");
+            strace.args(["-o", "trace", "-e", "trace=fsync", "-e", &format!("inject=fsync:error=EIO:when={call}")]);
+            let output = strace.arg(PROGRAM).args(arguments.split(' ')).current_dir(&folder).output().unwrap();
+            let has_failed = fs::read_to_string(folder.path().join("trace")).unwrap().contains("INJECTED");
+            assert_eq!(output.status.code(), Some(if has_failed { 2 } else { 0 }), "{arguments}, fsync {call}");
+            assert_eq!(fs::remove_dir_all(folder.path().join("new")).is_err(), has_failed);
+            if !has_failed {
+                assert!(call > 1);
+                break;
+            }
+        }
+    }
+}
+
+#[test]
 fn damage_from_a_header_to_the_end_of_the_log_is_refused() {
     let folder = temporary_folder();
-    let (mut node, wal) = (Node::start("n1", folder.path(), ALONE).unwrap(), folder.path().join("wal"));
+    let (mut node, wal) = (Node::found("n1", folder.path(), ALONE), folder.path().join("wal"));
     node.client().expect(r#"PUT /v1/keys/a?id=a {"value":"1"} → 200"#);
     let intact = fs::read(&wal).unwrap().len();
     node.client().expect(r#"PUT /v1/keys/b?id=b {"value":"1"} → 200"#);
@@ -154,7 +183,7 @@ fn damage_from_a_header_to_the_end_of_the_log_is_refused() {
 #[test]
 fn a_node_whose_folder_is_deleted_acknowledges_nothing_more_and_stops() {
     let folder = temporary_folder();
-    let mut node = Node::start("n1", &folder.path().join("data"), ALONE).unwrap();
+    let mut node = Node::found("n1", &folder.path().join("data"), ALONE);
     node.client().expect(r#"PUT /v1/keys/a?id=a {"value":"1"} → 200"#);
     // Deleting the directory in place could fail, because the node may write its stop marker meanwhile.
     let trash = folder.path().join("trash");
@@ -172,7 +201,7 @@ fn a_node_whose_file_is_changed_in_place_acknowledges_nothing_more_and_stops() {
     // Overwriting the log can go unnoticed in the instant in which the node writes to it, so a test would be flaky.
     for (name, change) in [("wal", empty), ("snapshot", empty), ("snapshot", overwrite)] {
         let folder = temporary_folder();
-        let mut node = Node::start("n1", folder.path(), ALONE).unwrap();
+        let mut node = Node::found("n1", folder.path(), ALONE);
         node.client().expect(r#"PUT /v1/keys/a?id=a {"value":"1"} → 200"#);
         node.client().expect("POST /v1/snapshot → 200");
         change(fs::File::options().write(true).open(folder.path().join(name)).unwrap());

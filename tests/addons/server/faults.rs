@@ -16,7 +16,9 @@ use raft_playground::internals::methods::*;
 use raft_playground::rng::StableHasher;
 use serde_json::{Value, json};
 
-use crate::common::{Client, Cluster, Node, PROGRAM, Signal, command, reserve_port, temporary_folder, wait_for};
+use crate::common::{
+    Client, Cluster, Node, PROGRAM, Signal, command, init_cluster, reserve_port, temporary_folder, wait_for,
+};
 use crate::proxy::{Link, Proxy};
 
 const NODES: usize = 5;
@@ -128,6 +130,8 @@ impl Nemesis {
         folder.disable_cleanup(true);
         let links = (0..NODES).flat_map(|from| (0..NODES).map(move |to| (from, to))).filter(|(from, to)| from != to);
         let proxies: BTreeMap<_, _> = links.map(|link| (link, Proxy::start(ports[link.1].address))).collect();
+        let peers: Vec<_> = ports.iter().zip(1..).map(|(port, n)| format!("n{n}={}", port.address)).collect();
+        init_cluster(folder.path(), &["--peers", &peers.join(",")]);
         let start = |from: usize| {
             let address = |to| proxies.get(&(from, to)).map_or(ports[to].address, |proxy| proxy.address);
             let peers: Vec<_> = (0..NODES).map(|to| format!("n{}={}", to + 1, address(to))).collect();

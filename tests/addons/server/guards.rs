@@ -40,19 +40,26 @@ fn clients_need_the_secret_and_peers_the_same_cluster() {
     let (file, [one, two]) = (folder.path().join("secret"), ports.each_ref().map(|port| port.address));
     std::fs::write(&file, format!("\u{feff}{SECRET}\r\n")).unwrap();
     let both = format!("--peers=n1={one},n2={two}");
+    init_cluster(folder.path(), &[&both]);
     let first =
         Node::start("n1", &folder.path().join("n1"), &[&both, "--secret-file", file.to_str().unwrap()]).unwrap();
     let start = |id, secret, arguments: &str| {
         let (mut program, data) = (command(PROGRAM), temporary_folder());
         program.env(SECRET_VARIABLE, secret);
-        (Node::start_with(program, id, data.path(), &arguments.split(' ').collect::<Vec<_>>()).unwrap(), data)
+        let arguments: Vec<_> = arguments.split(' ').collect();
+        if arguments.iter().any(|argument| argument.contains("--cluster")) || id == "n3" {
+            init_founder(id, data.path(), &arguments);
+        } else {
+            copy_folder(&folder.path().join(id), data.path());
+        }
+        (Node::start_with(program, id, data.path(), &arguments).unwrap(), data)
     };
     for (id, secret, arguments, text) in [
         ("n2", "", both.clone(), "the secret is missing or wrong: use the same --secret-file"),
         ("n2", "0123456789abcdeg", both.clone(), "the secret is missing or wrong"),
         ("n2", SECRET, format!("{both} --cluster=b"), "it belongs to the cluster `default`, not `b`"),
         ("n3", SECRET, format!("{both},n3=127.0.0.1:0"), "n1 started in a cluster of size 2, but n3 in one of size 3"),
-        ("n2", SECRET, format!("--join --peers=n3={one},n2={two}"), "that is the address of n1"),
+        ("n2", SECRET, format!("--peers=n3={one},n2={two}"), "that is the address of n1"),
     ] {
         let (node, _data) = &start(id, secret, &arguments);
         wait_for(text, || node.stderr().contains(text).then_some(()));
@@ -73,68 +80,6 @@ fn clients_need_the_secret_and_peers_the_same_cluster() {
 }
 
 #[test]
-fn a_folder_is_refused_with_options_that_mean_another_cluster() {
-    let (folder, ports) = (temporary_folder(), [reserve_port(), reserve_port()]);
-    let start = |arguments: &str| Node::start("n1", folder.path(), &arguments.split(' ').collect::<Vec<_>>()).map(drop);
-    let two = format!("--peers=n1=127.0.0.1:0,n2={}", ports[0].address);
-    assert_eq!((start("--peers=n1=127.0.0.1:0"), start(&two)), (Ok(()), Ok(())));
-    for (arguments, observation) in [
-        (format!("{two} --join"), "but this node has --join"),
-        (format!("{two},n3={}", ports[1].address), "but --peers also lists n2 n3"),
-    ] {
-        let (status, why) = start(&arguments).unwrap_err();
-        assert!(status == Some(2) && why.contains(observation) && !why.contains("delete"), "{why}");
-    }
-}
-
-#[test]
-fn a_node_that_lacks_join_stops_instead_of_founding_a_second_cluster() {
-    let mut cluster = Cluster::start(1, &[]);
-    cluster.client(0).expect(r#"PUT /v1/keys/x?id=x {"value":"1"} → 200"#);
-    let ports = [reserve_port(), reserve_port(), reserve_port()];
-    let [n2, n3, nobody] = ports.each_ref().map(|port| port.address);
-    let n1 = cluster.ports[0].address;
-    let expect_stop = |id: &str, n1| {
-        let data = temporary_folder();
-        let mut node = Node::start(id, data.path(), &[&format!("--peers=n1={n1},n2={n2},n3={n3}")]).unwrap();
-        let (status, why) = node.wait_for_end();
-        let sentence = format!(
-            "{id} would create a new cluster of size 3, but n1 already belongs to one that started with size 1."
-        );
-        assert!(status == Some(2) && why.contains(&sentence), "{why}");
-    };
-    // n1 doesn't know the new nodes, so only its refusal can tell them.
-    expect_stop("n3", n1);
-    cluster.nodes[0].wait_for_warning(&format!(
-        "n1 rejected n3 at {n3}: n1 started in a cluster of size 1, but n3 in one of size 3"
-    ));
-
-    // This n2 can't reach n1, so only a greeting can tell it.
-    cluster.client(0).expect("POST /v1/snapshot → 200");
-    cluster.nodes[0].arguments = vec![format!("--peers=n1={n1},n2={n2}")];
-    cluster.nodes[0].restart();
-    expect_stop("n2", nobody);
-    cluster.client(0).expect("GET /v1/keys/x → 200");
-}
-
-#[test]
-fn a_removed_founder_with_an_empty_folder_stops_instead_of_founding_a_second_cluster() {
-    let mut cluster = Cluster::start(3, &[]);
-    cluster.client(0).expect("DELETE /v1/members/n3 → 200\nDELETE /v1/members/n2 → 200");
-    cluster.nodes[1..].iter_mut().for_each(|node| node.kill());
-    // A leader sends its log for a while to nodes that it has removed, unless it starts from a later snapshot.
-    cluster.client(0).expect("POST /v1/snapshot → 200");
-    cluster.nodes[0].restart();
-    cluster.client(0).expect("GET /v1/keys/x → 404");
-    let n2 = &mut cluster.nodes[1];
-    std::fs::remove_dir_all(&n2.data).unwrap();
-    n2.restart();
-    let (status, why) = n2.wait_for_end();
-    let sentence = "n2 would create a new cluster of size 3, but n1 already belongs to one whose members are n1.";
-    assert!(status == Some(2) && why.contains(sentence), "{why}");
-}
-
-#[test]
 fn bad_arguments_get_one_sentence_and_leave_nothing_behind() {
     let (free, listener) = wait_for("two ports in a row", || {
         let free = reserve_port();
@@ -143,11 +88,13 @@ fn bad_arguments_get_one_sentence_and_leave_nothing_behind() {
     });
     let (folder, free, taken) = (temporary_folder(), free.address.port(), listener.local_addr().unwrap().port());
     std::fs::write(folder.path().join("index.html"), "short").unwrap();
+    init_founder("n1", &folder.path().join("data"), &[]);
+    let wal = || std::fs::read(folder.path().join("data/wal")).unwrap();
+    let unused = wal();
     let table = format!(
         "node --id n2 → --peers does not include this node: add n2=HOST:PORT
         node --id n1 --peers n1=127.0.0.1 → invalid node address `n1=127.0.0.1`
         node --id n1 --peers n1=127.0.0.1:0,n2=127.0.0.1:0 → repeats a node or an address
-        node --id n3 --peers n3=127.0.0.1:0 → --peers is missing n1: number the nodes of a new cluster without gaps
         node --id n1 --listen 0.0.0.0:0 → 0.0.0.0:0 is not a loopback address, so all nodes need a shared secret
         node --id n1 --listen 8101 → expected an IP address with a port
         node --id n1 --listen 127.0.0.1:{taken} → in use: stop the program that is using it, or change --listen
@@ -166,6 +113,6 @@ fn bad_arguments_get_one_sentence_and_leave_nothing_behind() {
         let (status, error) = Process::spawn(&mut program).wait_for_end();
         let lines: Vec<_> = error.lines().filter(|line| !line.is_empty() && !line.contains("'--help'")).collect();
         assert!(status == Some(2) && lines.len() == 1 && lines[0].contains(text), "{arguments}: {error}");
-        assert!(!folder.path().join("data/wal").exists());
+        assert!(wal() == unused && !folder.path().join("data/n1").exists());
     }
 }

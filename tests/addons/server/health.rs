@@ -1,6 +1,6 @@
 //! What a node says about whether it can serve, and how well.
 
-use crate::common::{Cluster, Node, advice, temporary_folder, wait_for};
+use crate::common::{Cluster, Node, advice, wait_for};
 
 fn wait_for_refusal(node: &Node, sentence: &str) {
     wait_for(sentence, || {
@@ -44,8 +44,9 @@ fn a_node_that_was_removed_while_it_was_down_says_so() {
 
 #[test]
 fn a_node_that_waits_to_be_added_says_so() {
-    let folder = temporary_folder();
-    let node = Node::start("n4", folder.path(), &["--peers", "n4=127.0.0.1:0", "--join"]).unwrap();
+    let cluster = Cluster::start(1, &[]);
+    let peers = format!("{},n4=127.0.0.1:0", cluster.peers());
+    let node = Node::join("n4", &cluster.folder.path().join("n4"), &["--peers", &peers]);
     let (status, answer) = node.client().call("PUT", "/v1/keys/x", Some(r#"{"value":"1"}"#)).unwrap();
     let sentence =
         "n4 is not a member until you add it by sending PUT /v1/members/n4 to another node, and this request changed";

@@ -11,6 +11,7 @@ const ADMITTED: &str = "authorization: Bearer 0123456789abcdef\r\n";
 fn node_with_secret() -> (Node, tempfile::TempDir) {
     let (mut program, folder) = (command(PROGRAM), temporary_folder());
     program.env(SECRET_VARIABLE, SECRET);
+    init_founder("n1", folder.path(), &[]);
     (Node::start_with(program, "n1", folder.path(), &["--peers", "n1=127.0.0.1:0"]).unwrap(), folder)
 }
 

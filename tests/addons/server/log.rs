@@ -47,7 +47,7 @@ fn lines_have_a_time_except_the_first() {
     let printed = node.stdout();
     let lines: Vec<_> = printed.lines().collect();
     assert_eq!(lines[0], format!("n1 listens at http://{}/ as process {}", node.address, node.pid()));
-    assert!(after_time(lines[1]).starts_with("n1 uses the existing data directory"));
+    assert!(after_time(lines[1]).starts_with("n1 uses the data directory"));
     assert!(after_time(lines[2]).starts_with("n1 leads term"));
 }
 
@@ -55,12 +55,12 @@ fn lines_have_a_time_except_the_first() {
 fn a_node_with_full_outputs_serves_and_ends() {
     let folder = temporary_folder();
     let ports = [reserve_port(), reserve_port()];
-    // n1 warns that another node is at the address of n3. If that node's cluster had the same name, then n1 and n2 would
-    // stop rather than found a second one, unless their own election came first.
+    // n1 warns that another node is at the address of n3.
     let stranger = Cluster::start(1, &["--cluster", "other"]);
     stranger.client(0).expect("PUT /v1/keys/y?id=1 {\"value\":\"1\"} → 200");
     let peers = format!("n1={},n2={},n3={}", ports[0].address, ports[1].address, stranger.nodes[0].address);
     let ((stdout, _unread), (stderr, _unread_too)) = (full_output(), full_output());
+    init_cluster(folder.path(), &["--peers", &peers]);
     let mut program = first_node(command(PROGRAM), &folder.path().join("n1"), &peers);
     let mut node = Process::spawn_with(&mut program, stdout, stderr);
     let _second = Node::start("n2", &folder.path().join("n2"), &["--peers", &peers]).unwrap();
@@ -73,6 +73,7 @@ fn a_node_with_full_outputs_serves_and_ends() {
 fn a_late_reader_gets_the_latest_lines_and_the_number_of_the_others() {
     let (folder, ports, (stdout, reader)) = (temporary_folder(), [reserve_port(), reserve_port()], full_output());
     let peers = format!("n1={},n2={}", ports[0].address, ports[1].address);
+    init_cluster(folder.path(), &["--peers", &peers]);
     let mut program = first_node(command(PROGRAM), &folder.path().join("n1"), &peers);
     let _first = Process::spawn_with(&mut program, stdout, Stdio::piped());
     let _second = Node::start("n2", &folder.path().join("n2"), &["--peers", &peers]).unwrap();
@@ -94,6 +95,7 @@ fn the_last_sentence_needs_only_standard_error_and_does_not_wait_for_it() {
         let (folder, port, mut shell) = (temporary_folder(), reserve_port(), command("sh"));
         shell.args(["-c", r#"ulimit -f 40 && exec "$0" "$@""#, PROGRAM]);
         let ((stdout, _unread), (stderr, _unread_too)) = (full_output(), full_output());
+        init_founder("n1", folder.path(), &[]);
         let mut program = first_node(shell, folder.path(), &format!("n1={}", port.address));
         let mut node = Process::spawn_with(&mut program, stdout, if has_room { Stdio::piped() } else { stderr });
         let (mut client, body) = (Client::new(port.address), format!(r#"{{"value":"{}"}}"#, "x".repeat(99_000)));

@@ -9,6 +9,7 @@ mod faults;
 mod guards;
 mod health;
 mod http;
+mod init;
 mod log;
 mod members;
 mod mistakes;

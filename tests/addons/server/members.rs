@@ -4,7 +4,7 @@ use std::sync::mpsc::{TryRecvError, channel};
 
 use serde_json::json;
 
-use crate::common::{Cluster, Node, reserve_port, wait_for};
+use crate::common::{Cluster, Node, copy_folder, reserve_port, wait_for};
 
 #[test]
 fn members_and_leaders_change_at_any_node_while_a_client_writes() {
@@ -29,7 +29,7 @@ fn members_and_leaders_change_at_any_node_while_a_client_writes() {
     );
     let peers = format!("n2={},n4={}", cluster.ports[1].address, port.address);
     let arguments = ["--join", "--peers", &peers, "--snapshot-every", "1000000"];
-    cluster.nodes.push(Node::start("n4", &cluster.folder.path().join("n4"), &arguments).unwrap());
+    cluster.nodes.push(Node::join("n4", &cluster.folder.path().join("n4"), &arguments));
     wait_for("n4's call", || {
         cluster.nodes.iter().all(|node| node.status()["peers"].as_object().unwrap().len() == 3).then_some(())
     });
@@ -55,18 +55,23 @@ fn members_and_leaders_change_at_any_node_while_a_client_writes() {
 }
 
 #[test]
-fn a_node_that_has_lost_its_folder_stops_and_its_remedy_works() {
+fn a_node_with_an_old_copy_of_its_folder_stops_and_its_remedy_works() {
     let mut cluster = Cluster::start(3, &[]);
+    let copy = cluster.nodes[2].data.with_extension("copy");
+    cluster.nodes[2].kill();
+    copy_folder(&cluster.nodes[2].data, &copy);
+    cluster.nodes[2].restart();
     // Only a leader that has heard from the old folder can know, so an election calls for another attempt.
     let (status, error) = wait_for("a leader that notices", || {
         cluster.client(0).expect("PUT /v1/leader/n3 → 200\nPUT /v1/leader/n1 → 200\nDELETE /v1/keys/x → 404");
         let node = &mut cluster.nodes[2];
         node.client().expect("GET /v1/keys/x → 404");
+        let commit = node.status()["commit_index"].as_u64();
         node.kill();
-        std::fs::remove_dir_all(&node.data).unwrap();
+        copy_folder(&copy, &node.data);
         node.restart();
         wait_for("its end or its log", || match node.client().call("GET", "/v1/status", None) {
-            Ok((_, status)) => (status["commit_index"] != 0).then_some(None),
+            Ok((_, status)) => (status["commit_index"].as_u64() >= commit).then_some(None),
             Err(_) => Some(Some(node.wait_for_end())),
         })
     });
@@ -80,9 +85,7 @@ fn a_node_that_has_lost_its_folder_stops_and_its_remedy_works() {
     impatient.timeout = std::time::Duration::from_millis(300);
     assert!(impatient.call("DELETE", "/v1/members/n2", None).is_err());
     cluster.client(0).expect("DELETE /v1/members/n3 → 200\nGET /v1/status → 200 \"voters\":[\"n1\",\"n2\"]");
-    std::fs::remove_dir_all(&cluster.nodes[2].data).unwrap();
-    cluster.nodes[2].arguments.push("--join".into());
-    cluster.nodes[2].restart();
+    cluster.nodes[2].rejoin(&copy.with_extension("new"));
     cluster.client(1).expect("PUT /v1/members/n3 → 200\nPUT /v1/leader/n3 → 200");
 }
 

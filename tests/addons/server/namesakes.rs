@@ -1,6 +1,6 @@
 //! Two processes with one name, and the cases that only look like that.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use serde_json::{Value, json};
 
@@ -22,11 +22,6 @@ fn copy_of(node: &mut Node) -> PathBuf {
     copy_folder(&node.data, &copy);
     node.restart();
     copy
-}
-
-/// Starts n2 with `--join`, so that n1 can know its address only from its greeting.
-fn join(n1: &Node, data: &Path) -> Node {
-    Node::start("n2", data, &["--join", "--peers", &format!("n1={},n2=127.0.0.1:0", n1.address)]).unwrap()
 }
 
 fn wait_for_connection(node: &Node, to: &Node) {
@@ -79,7 +74,9 @@ fn the_process_at_the_address_in_peers_keeps_its_name() {
 fn a_joined_node_can_move_but_a_copy_cannot_take_its_address() {
     let cluster = established(1);
     let n1 = &cluster.nodes[0];
-    let mut n2 = join(n1, &cluster.folder.path().join("n2"));
+    // n1 can know the address of n2 only from its greeting.
+    let arguments = ["--peers", &format!("n1={},n2=127.0.0.1:0", n1.address)];
+    let mut n2 = Node::join("n2", &cluster.folder.path().join("n2"), &arguments);
     wait_for_connection(n1, &n2);
     n1.client().expect("PUT /v1/members/n2 → 200");
     // With port 0, each start is a move.
@@ -87,7 +84,7 @@ fn a_joined_node_can_move_but_a_copy_cannot_take_its_address() {
     wait_for_connection(n1, &n2);
     n2.client().expect("GET /v1/keys/x → 200");
 
-    let other = join(n1, &copy);
+    let other = Node::start("n2", &copy, &arguments).unwrap();
     expect_refusal(n1, &n2, &other, "which it saw first");
     assert_eq!(n1.status()["peers"]["n2"]["address"], json!(n2.address));
 }

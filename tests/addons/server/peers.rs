@@ -64,8 +64,9 @@ fn send(node: &Node, own: &TcpListener, bytes: &[u8], is_last: bool) {
     assert!(io::copy(&mut stream.take(200), &mut io::sink()).unwrap_or(0) < 200, "the connection stays open");
 }
 
+/// `init` writes entry 1 in term 1, and the first leader has term 2.
 fn append(term: u64, round: u64, prev: u64, contents: Vec<Content>) -> Message {
-    let (term, prev_term, commit) = (Term(term), Term(prev.min(1)), LogIndex(prev + 2));
+    let (term, prev_term, commit) = (Term(term), Term(prev.min(2)), LogIndex(prev + 2));
     let entries = contents.into_iter().map(|content| Entry { term, time: Span(0), content }).collect();
     Message::AppendEntries(AppendEntries { term, prev_index: LogIndex(prev), prev_term, entries, commit, round })
 }
@@ -93,8 +94,7 @@ fn no_frame_crashes_a_node() {
     let (own, mut random) = (TcpListener::bind("127.0.0.1:0").unwrap(), Random(1));
     for _ in 0..std::env::var("FAULTS").map_or(4, |_| 100) {
         let folder = temporary_folder();
-        let node =
-            Node::start("n1", folder.path(), &["--peers", "n1=127.0.0.1:0", "--election-timeout", "30ms"]).unwrap();
+        let node = Node::found("n1", folder.path(), &["--peers", "n1=127.0.0.1:0", "--election-timeout", "30ms"]);
         assert_eq!(node.client().insist("PUT", "/v1/keys/x?id=1", Some(r#"{"value":"1"}"#)).0, 200);
         let garbage: Vec<_> = (0..100).map(|_| random.below(256).to_le_bytes()[0]).collect();
         let bare_frame = record(3, &[0, 6, 1]);
@@ -140,9 +140,9 @@ fn no_frame_crashes_a_node() {
 fn a_node_that_is_no_member_forwards_no_write() {
     let (own, folder) = (TcpListener::bind("127.0.0.1:0").unwrap(), temporary_folder());
     let peers = format!("n1=127.0.0.1:0,n2={}", own.local_addr().unwrap());
-    let node = Node::start("n1", folder.path(), &["--peers", &peers]).unwrap();
+    let node = Node::found("n1", folder.path(), &["--peers", &peers]);
     let members = Members { voters: [NodeId(2)].into_iter().collect(), ..Members::default() };
-    let removal = packet(&frame(&append(5, 1, 0, vec![Content::Members(members)])));
+    let removal = packet(&frame(&append(5, 1, 1, vec![Content::Members(members)])));
     wait_for("a leader", || {
         send(&node, &own, &record(removal.len(), &removal), true);
         (node.status()["voters"] == json!(["n2"])).then_some(())

@@ -22,8 +22,9 @@ fn cluster_of_the_manual() -> Cluster {
         wait_for("its disk", || has_stored(node, "old").then_some(()));
     }
     cluster.stop_all();
+    fs::create_dir(cluster.folder.path().join("data")).unwrap();
     for node in &mut cluster.nodes {
-        let renamed = node.data.with_file_name(node.id.replace('n', "d"));
+        let renamed = node.data.with_file_name("data").join(&node.id);
         fs::rename(&node.data, &renamed).unwrap();
         node.data = renamed;
     }
@@ -83,22 +84,28 @@ fn files_in(directory: &Path) -> BTreeMap<PathBuf, (Vec<u8>, std::time::SystemTi
 #[test]
 fn the_commands_in_the_manual_recover_from_the_directories_that_are_left() {
     let [recover, compare] = &commands_in("Recover a cluster")[..] else { panic!("the section has two blocks") };
-    for lost in [&[][..], &["d2"], &["d1", "d3"]] {
+    for lost in [&[][..], &["data/n2"], &["data/n1", "data/n3"]] {
         let cluster = cluster_of_the_manual();
         assert_eq!(succeed(&cluster, compare), "");
         for name in lost {
             fs::remove_dir_all(cluster.folder.path().join(name)).unwrap();
         }
-        if lost.len() == 2 {
-            succeed(&cluster, "mkdir d3-new");
-        }
         let before = files_in(cluster.folder.path());
 
-        let report = succeed(&cluster, recover);
+        let has_too_few = lost.len() == 2;
+        let mut recover = recover.clone();
+        if has_too_few {
+            let reason = "of the voters n1 n2 n3, the latest intact directories of n1 n3 are missing";
+            expect_error(&cluster, &recover, &format!("{reason}. Read the report, and name other directories or pass"));
+            assert!(before == files_in(cluster.folder.path()), "there is output");
+            succeed(&cluster, "mkdir empty");
+            recover += &format!(" {ACCEPT_LOSS} empty");
+        }
+        let report = succeed(&cluster, &recover);
         assert!(report.contains("latest directories of at least half") && !report.contains(ALTERNATIVE), "{report}");
         assert!(report.contains("don't store a secret"), "{report}");
-        assert_eq!(report.contains("fewer than half"), lost.len() == 2, "{report}");
-        assert_eq!(report.contains("d3-new has no node's files"), lost.len() == 2, "{report}");
+        assert_eq!(report.contains("fewer than half"), has_too_few, "{report}");
+        assert_eq!(report.contains("empty has no node's files"), has_too_few, "{report}");
         let mut after = files_in(cluster.folder.path());
         after.retain(|path, _| !path.starts_with(cluster.folder.path().join("new")));
         assert!(before == after, "the input has changed");
@@ -115,10 +122,10 @@ fn the_commands_in_the_manual_start_no_empty_cluster_if_directories_are_missing(
     let cluster = cluster_of_the_manual();
     let recover = &commands_in("Recover a cluster")[0];
     let report = succeed(&cluster, recover);
-    succeed(&cluster, "rm -r d1 d2 d3 new");
-    expect_error(&cluster, recover, "d[0-9]* does not exist");
+    succeed(&cluster, "rm -r data new");
+    expect_error(&cluster, recover, "data does not exist");
     for command in start_commands(&report) {
-        expect_error(&cluster, command, "has no log, but `recover` has written one for each node of `default@");
+        expect_error(&cluster, command, "does not exist");
     }
     assert!(files_in(cluster.folder.path()).is_empty());
 }
@@ -135,7 +142,8 @@ fn a_backup_becomes_a_staging_copy_that_cannot_reach_the_live_cluster() {
     // The live n3's address is left in `--peers` by mistake.
     let ports = [reserve_port(), reserve_port()];
     let peers = format!("n1={},n2={},n3={}", ports[0].address, ports[1].address, cluster.nodes[2].address);
-    let report = succeed(&cluster, &format!("raft-playground recover backup --out staging --peers {peers}"));
+    let report =
+        succeed(&cluster, &format!("raft-playground recover backup {ACCEPT_LOSS} --out staging --peers {peers}"));
     let mut staging: Vec<_> = start_commands(&report).take(2).map(Started::from_command).collect();
     staging[0].client.expect("GET /v1/keys/x → 200 old\nPUT /v1/keys/y?id=y {\"value\":\"staging\"} → 200");
     staging[0].process.wait_for_warning(SEPARATED);
@@ -149,11 +157,11 @@ fn a_recovered_cluster_runs_with_the_old_options_and_replaces_a_disk() {
     cluster.nodes[2].restart();
     let old_id = cluster.nodes[2].status()["cluster_id"].clone();
     cluster.nodes[2].kill();
-    succeed(&cluster, "raft-playground recover d1 --out new --peers $peers");
-    let peers = cluster.peers();
+    succeed(&cluster, "raft-playground recover data --out new --peers $peers");
+    let new = cluster.folder.path().join("new");
     let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
     for node in [&mut *n1, &mut *n2] {
-        node.data = node.data.with_file_name("new").join(&node.id);
+        node.data = new.join(&node.id);
         node.restart();
     }
     n1.client().expect(WRITE_NEW);
@@ -161,19 +169,14 @@ fn a_recovered_cluster_runs_with_the_old_options_and_replaces_a_disk() {
     assert_ne!(status["cluster_id"], old_id);
     assert_eq!(status["cluster"], format!("default@{}", status["cluster_id"].as_str().unwrap()));
 
-    // The old n3 comes back at its address. A node that joins now can't know which cluster is meant.
+    // The old n3 comes back at its address.
     n3.restart();
     n1.wait_for_warning(SEPARATED);
     assert_eq!(n3.status()["cluster_id"], old_id);
-    let joining = ["--join", "--peers", &format!("{peers},n4=127.0.0.1:0")];
-    let (_, why) = Node::start("n4", &n3.data.with_file_name("d4"), &joining).err().unwrap();
-    assert!(why.contains("so it is unclear which one to join"), "{why}");
 
     n3.kill();
     n1.client().expect("DELETE /v1/members/n3 → 200");
-    n3.data.set_extension("new");
-    n3.arguments.push("--join".into());
-    n3.restart();
+    n3.rejoin(&new.join("n3-new"));
     n1.client().expect("PUT /v1/members/n3 → 200");
     n3.restart();
     n3.client().expect("GET /v1/keys/x → 200 new");
@@ -188,7 +191,7 @@ fn a_learner_of_a_cluster_that_has_changed_is_enough_for_nodes_with_any_names() 
     cluster.stop_all();
 
     let peers = format!("n2={},n7={}", cluster.ports[0].address, cluster.ports[1].address);
-    let report = succeed(&cluster, &format!("raft-playground recover n1 --out new --peers {peers}"));
+    let report = succeed(&cluster, &format!("raft-playground recover n1 {ACCEPT_LOSS} --out new --peers {peers}"));
     assert!(report.contains("n2, learner n1") && report.contains("fewer than half"), "{report}");
     let mut nodes = start_as_printed(&report);
     nodes[1].client.expect("GET /v1/keys/x → 200 old\nGET /v1/status → 200 \"voters\":[\"n2\",\"n7\"]");
@@ -201,9 +204,7 @@ fn the_old_directory_of_a_replaced_disk_is_not_counted_as_a_voter() {
     n1.restart();
     n2.restart();
     n1.client().expect("DELETE /v1/members/n3 → 200");
-    n3.data.set_file_name("d3-new");
-    n3.arguments.push("--join".into());
-    n3.restart();
+    n3.rejoin(&n3.data.with_file_name("n3-new"));
     n1.client().expect("PUT /v1/members/n3 → 200");
     n1.client().expect(r#"PUT /v1/keys/y?id=y {"value":"replaced"} → 200"#);
     for node in &cluster.nodes {
@@ -211,9 +212,10 @@ fn the_old_directory_of_a_replaced_disk_is_not_counted_as_a_voter() {
     }
     cluster.stop_all();
 
-    let report = succeed(&cluster, "raft-playground recover d2 d3 --out old --peers $peers");
-    assert!(report.contains("d3 ends before n3 last joined") && report.contains("fewer than half"), "{report}");
-    let report = succeed(&cluster, "raft-playground recover d2 d3 d3-new --out new --peers $peers");
+    let report =
+        succeed(&cluster, "raft-playground recover data/n2 data/n3 --accept-data-loss --out old --peers $peers");
+    assert!(report.contains("data/n3 ends before n3 last joined") && report.contains("fewer than half"), "{report}");
+    let report = succeed(&cluster, "raft-playground recover data/n2 data/n3 data/n3-new --out new --peers $peers");
     assert!(report.contains("was given for: n2 n3.") && !report.contains("fewer than half"), "{report}");
 }
 
@@ -234,7 +236,9 @@ fn the_report_of_a_fork_lists_the_other_side_and_says_how_to_keep_it() {
     }
     cluster.stop_all();
 
-    let report = succeed(&cluster, "raft-playground recover n1 copy --out new --peers $peers");
+    let recover = "raft-playground recover n1 copy --out new --peers $peers";
+    expect_error(&cluster, recover, "copy may lack writes that are in n1");
+    let report = succeed(&cluster, &format!("{recover} {ACCEPT_LOSS}"));
     for text in ["the whole log of copy", r#"put "x" "new" (overwrite)"#, ALTERNATIVE] {
         assert!(report.contains(text), "{report}");
     }
@@ -246,12 +250,13 @@ fn salvaging_reports_what_cannot_be_read() {
     // A start rewrites the log, after which a missing end can't pass for a torn write.
     cluster.nodes[2].restart();
     cluster.stop_all();
-    succeed(&cluster, "rm d2/wal && truncate -s -20 d3/wal");
+    succeed(&cluster, "rm data/n2/wal && truncate -s -20 data/n3/wal");
 
-    let recover = "raft-playground recover d1 d2 d3 --out new --peers $peers";
-    expect_error(&cluster, recover, "d2/wal is missing. Put the right file back, or pass --salvage");
-    let report = succeed(&cluster, &format!("{recover} --salvage"));
-    for text in ["so d2 is skipped", "which can't be read or listed", "was given for: n1.", "gives 1 key"] {
+    let recover = "raft-playground recover data/n1 data/n2 data/n3 --out new --peers $peers";
+    expect_error(&cluster, recover, "data/n2/wal is missing. Put the right file back, or pass --salvage");
+    expect_error(&cluster, &format!("{recover} --salvage"), ACCEPT_LOSS);
+    let report = succeed(&cluster, &format!("{recover} --salvage {ACCEPT_LOSS}"));
+    for text in ["so data/n2 is skipped", "which can't be read or listed", "was given for: n1.", "gives 1 key"] {
         assert!(report.contains(text), "{report}");
     }
 }
@@ -263,42 +268,42 @@ fn bad_input_is_named_and_leaves_no_output() {
     other.client(0).expect(&format!("{WRITE_OLD}\nPOST /v1/snapshot → 200"));
     other.stop_all();
     copy_folder(&other.nodes[0].data, &cluster.folder.path().join("other"));
-    // This also rewrites the log of d2, after which a missing end can't pass for a torn write.
+    // This also rewrites the log of data/n2, after which a missing end can't pass for a torn write.
     cluster.nodes[1].restart();
     succeed(
         &cluster,
-        "mkdir empty taken && cp -r d2 cut && truncate -s -1 cut/wal && cp -r other lost && rm lost/snapshot",
+        "mkdir empty taken && cp -r data/n2 cut && truncate -s -1 cut/wal && cp -r other lost && rm lost/snapshot",
     );
 
     for (arguments, message) in [
-        ("d1 other --out new", "d1 and other belong to different clusters"),
-        ("d1 d2 --out new", "a node is running in d2: stop it first"),
-        (r#". --out "$PWD-new""#, "a node is running in ./d2"),
-        ("d1 --out taken", "taken already exists"),
-        ("d1 --out d1/sub/new", "is inside the input d1"),
-        ("d1 d9 --out new", "d9 does not exist"),
+        ("data/n1 other --out new", "data/n1 and other belong to different clusters"),
+        ("data/n1 data/n2 --out new", "a node is running in data/n2: stop it first"),
+        ("data --out new", "a node is running in data/n2"),
+        ("data/n1 --out taken", "taken already exists"),
+        ("data/n1 --out data/n1/sub/new", "is inside the input data/n1"),
+        ("data/n1 d9 --out new", "d9 does not exist"),
         ("empty --out new", "there are no node's files in empty"),
-        ("d1/wal --out new", "d1/wal is a file"),
-        ("d1 cut --out new", "Pass --salvage to use the intact part of cut"),
+        ("data/n1/wal --out new", "data/n1/wal is a file"),
+        ("data/n1 cut --out new", "Pass --salvage to use the intact part of cut"),
         ("lost --salvage --out new", "none of these directories has a usable log"),
-        ("d1 --out d3/wal/new", "so no cluster was created"),
+        ("data/n1 data/n3 --out other/wal/new", "so no cluster was created"),
     ] {
         expect_error(&cluster, &format!("raft-playground recover {arguments} --peers $peers"), message);
     }
-    expect_error(&cluster, "raft-playground dump d2", "a node is running in d2");
+    expect_error(&cluster, "raft-playground dump data/n2", "a node is running in data/n2");
     expect_error(&cluster, "raft-playground dump .", "name one of them");
     expect_error(&cluster, "raft-playground dump cut", "Pass --salvage");
     expect_error(&cluster, "raft-playground dump lost --salvage", "so no keys can be salvaged");
-    assert_eq!(succeed(&cluster, "ls"), "cut\nd1\nd2\nd3\nempty\nlost\nother\ntaken\n");
+    assert_eq!(succeed(&cluster, "ls"), "cut\ndata\nempty\nlost\nother\ntaken\n");
 }
 
 #[test]
 fn data_directories_are_found_one_level_down() {
     let cluster = cluster_of_the_manual();
-    succeed(&cluster, "raft-playground recover d1 --out new --peers $peers");
-    expect_error(&cluster, "raft-playground node --id n1 --data new --peers $peers", "new has no log, but new/n1 does");
+    succeed(&cluster, "raft-playground recover data --out new --peers $peers");
+    expect_error(&cluster, "raft-playground node --id n1 --data new --peers $peers", "new/n1 does. Keep");
     // An earlier release would have started there.
-    succeed(&cluster, "cp d1/* new/");
+    succeed(&cluster, "cp data/n1/* new/");
     expect_error(
         &cluster,
         "raft-playground recover new --out newer --peers $peers",
@@ -306,33 +311,41 @@ fn data_directories_are_found_one_level_down() {
     );
 }
 
-/// The file size limit kills the process at its first write of a file, with the directory of n1 half written.
+#[test]
+fn the_file_size_limit_is_reported() {
+    let cluster = cluster_of_the_manual();
+    let recover = "ulimit -f 0; raft-playground recover data --out new --peers $peers";
+    expect_error(&cluster, recover, "so no cluster was created: raise the file size limit");
+    assert_eq!(succeed(&cluster, "ls"), "data\n");
+    let dump = run(&cluster, "ulimit -f 0; raft-playground dump data/n1 > dump");
+    assert!(dump.status.code() == Some(2) && text(&dump.stderr).contains("cannot write to stdout: File too large"));
+}
+
 #[test]
 fn no_node_starts_from_the_output_of_a_run_that_was_killed() {
     let cluster = cluster_of_the_manual();
-    let recover = "raft-playground recover d1 --out new --peers $peers";
-    assert!(!run(&cluster, &format!("ulimit -c 0 -f 0; {recover}")).status.success());
-    assert_eq!(succeed(&cluster, "ls -d new*"), "new.raft-partial\n");
+    let recover = "raft-playground recover data --out new --peers $peers";
+    succeed(&cluster, &format!("{recover} && mv new new.raft-partial"));
     for id in ["n1", "n2"] {
         let start = format!("raft-playground node --id {id} --data new.raft-partial/{id} --peers $peers");
-        expect_error(&cluster, &start, "is the unfinished output of `recover`");
+        expect_error(&cluster, &start, "is the unfinished output of `init` or `recover`");
     }
     succeed(&cluster, "mkdir site && touch site/index.html");
     let start_all = "timeout 20 raft-playground cluster --data new/ --port 0 --site site";
     expect_error(&cluster, start_all, "has not finished writing new/");
-    expect_error(&cluster, recover, "new.raft-partial is the unfinished output of another `recover`");
+    expect_error(&cluster, recover, "new.raft-partial is the unfinished output of another `init` or `recover`");
     succeed(&cluster, &format!("rm -r new.raft-partial && {recover}"));
 }
 
 #[test]
 fn a_backup_of_hard_links_is_salvaged() {
     let mut cluster = cluster_of_the_manual();
-    succeed(&cluster, "mkdir backup && ln d1/* backup/");
+    succeed(&cluster, "mkdir backup && ln data/n1/* backup/");
     cluster.nodes[0].restart();
     cluster.stop_all();
     let recover = "raft-playground recover backup --out new --peers $peers";
     expect_error(&cluster, recover, "wal is an old copy");
-    let report = succeed(&cluster, &format!("{recover} --salvage"));
+    let report = succeed(&cluster, &format!("{recover} --salvage {ACCEPT_LOSS}"));
     assert!(report.contains("only the intact part of backup is used"), "{report}");
     assert_eq!(succeed(&cluster, "raft-playground dump new/n2"), "{\"key\":\"x\",\"value\":\"old\"}\n");
 }

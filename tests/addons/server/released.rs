@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::common::{Node, PATIENCE, copy_folder, recover, reserve_port, start_as_printed, temporary_folder, wait_for};
+use crate::common::*;
 
 const JOINED: &[&str] = &["--cluster", "test", "--peers", "n2=127.0.0.1:0", "--join"];
 
@@ -59,20 +59,24 @@ fn the_folder_of_each_release_opens_whole() {
 
 #[test]
 fn a_cluster_is_recovered_from_the_folder_of_each_release() {
-    let recover_and_expect = |stored: &Path, script: &str| {
+    let recover_and_expect = |stored: &Path, options: &[&str], script: &str| {
         let folder = temporary_folder();
-        let report = recover(&[stored], folder.path(), "n1=127.0.0.1:0");
+        let report = recover(&[stored], folder.path(), "n1=127.0.0.1:0", options);
         start_as_printed(&report)[0].client.expect(script);
     };
     for stored in released("node") {
-        recover_and_expect(&stored, STORED_REQUESTS);
+        recover_and_expect(&stored, &[], STORED_REQUESTS);
     }
     for stored in released("stopped-node") {
         let keys = &stored_status(&stored)["keys"];
-        recover_and_expect(&stored, &format!("GET /v1/health → 200\nGET /v1/status → 200 \"keys\":{keys},"));
+        recover_and_expect(
+            &stored,
+            &[ACCEPT_LOSS],
+            &format!("GET /v1/health → 200\nGET /v1/status → 200 \"keys\":{keys},"),
+        );
     }
     let release_0_1_2 = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/node-1");
-    recover_and_expect(&release_0_1_2, "PUT /v1/keys/a?id=2 {\"value\":\"1\"} → 409\nGET /v1/keys/a → 200 again");
+    recover_and_expect(&release_0_1_2, &[], "PUT /v1/keys/a?id=2 {\"value\":\"1\"} → 409\nGET /v1/keys/a → 200 again");
 }
 
 /// Without the mark in `synced`, the missing byte would pass for a torn write.
@@ -119,6 +123,7 @@ fn a_node_follows_the_recorded_leader_of_the_last_release() {
     let folder = temporary_folder();
     let [n1, n3] = [reserve_port(), reserve_port()];
     let peers = format!("n1={},n2=127.0.0.1:0,n3={}", n1.address, n3.address);
+    copy_folder(&stored.with_file_name("unused-founder"), folder.path());
     let node = Node::start("n2", folder.path(), &["--peers", &peers]).unwrap();
 
     // As the leader did, send the frames only after the upgrade.

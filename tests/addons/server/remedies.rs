@@ -2,7 +2,7 @@
 //! the one for a local cluster, and `recover.rs` has more about recovery.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use crate::common::*;
 
@@ -51,14 +51,15 @@ fn every_procedure_is_a_heading_in_the_manual_and_has_a_test() {
     let read = |path| fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap();
     let source = read("src/addons/server/remedies.rs");
     let manual = read("docs/real-cluster/operations.md");
-    let tests = read("tests/addons/server/remedies.rs") + &read("tests/addons/server/command.rs");
+    let files = ["tests/addons/server/remedies.rs", "tests/addons/server/command.rs", "tests/addons/server/init.rs"];
+    let tests = files.map(read).concat();
     let titles: Vec<_> = source.split("Procedure(\"").skip(1).map(|rest| rest.split_once('"').unwrap().0).collect();
     assert!(!titles.is_empty());
     for title in titles {
         // Punctuation or a second heading of that name would change the anchor.
         assert!(title.chars().all(|c| c.is_ascii_alphabetic() || c == ' '), "{title}");
         assert_eq!(manual.matches(&format!("## {title}\n")).count(), 1, "{title}");
-        assert!(tests.contains(&format!("advice(\"{title}\")")), "{title}");
+        assert!(tests.contains(&format!("(\"{title}\")")), "{title}");
     }
 }
 
@@ -78,33 +79,21 @@ fn expect_to_stay_stopped(node: &mut Node, reason: &str) {
     expect_refusal(node, node.data.join("stopped").to_str().unwrap());
 }
 
-/// Starts a node with `--join` and an empty directory, and adds it through `member`.
+/// "Add a node", through `member`.
 fn add_node(member: &Node, id: &str, peers: &str) -> Node {
-    let data = member.data.with_file_name(format!("{id}-new"));
-    drop(fs::remove_dir_all(&data));
-    let node = Node::start(id, &data, &["--join", "--peers", peers]).unwrap();
+    let node = Node::join(id, &member.data.with_file_name(id), &["--peers", peers]);
     wait_for("its greeting", || member.status()["peers"].get(id).map(drop));
     member.client().expect(&format!("PUT /v1/members/{id} → 200"));
     node
 }
 
 /// "Replace a disk", through `member`.
-fn replace_disk(node: &mut Node, member: &Node, peers: &str) {
+fn replace_disk(node: &mut Node, member: &Node) {
     node.kill();
     member.client().expect(&format!("DELETE /v1/members/{} → 200", node.id));
-    node.data.set_extension("replaced");
-    node.arguments = vec!["--peers".into(), peers.into(), "--join".into()];
-    node.restart();
+    node.rejoin(&node.data.with_extension("replaced"));
     member.client().expect(&format!("PUT /v1/members/{} → 200", node.id));
     node.client().expect("GET /v1/health → 200");
-}
-
-/// Restarts a node with an empty directory, and returns its original one.
-fn start_stand_in(node: &mut Node) -> PathBuf {
-    let original = node.data.clone();
-    node.data.set_extension("stand-in");
-    node.restart();
-    original
 }
 
 /// A cluster that n1 has founded alone and that has grown to three, and its current `--peers`.
@@ -114,6 +103,7 @@ fn grown_cluster() -> (Cluster, String) {
     let n1 = &cluster.nodes[0];
     let peers = format!("n1={},n2={},n3={}", n1.address, cluster.ports[1].address, cluster.ports[2].address);
     n1.client().expect(WRITE_OLD);
+    expect_error(n1, "PUT", "/v1/members/n2", &advice("Add a node"));
     let added = ["n2", "n3"].map(|id| add_node(n1, id, &peers));
     cluster.nodes.extend(added);
     // With a snapshot, each node has the members and the cluster ID on its disk.
@@ -122,9 +112,9 @@ fn grown_cluster() -> (Cluster, String) {
 }
 
 /// "Recover a cluster". The nodes must be stopped.
-fn recover_and_expect(directories: &[&Path], peers: &str, script: &str) {
+fn recover_and_expect(directories: &[&Path], peers: &str, options: &[&str], script: &str) {
     let folder = temporary_folder();
-    for node in &mut start_as_printed(&recover(directories, folder.path(), peers)) {
+    for node in &mut start_as_printed(&recover(directories, folder.path(), peers, options)) {
         node.client.expect(script);
     }
 }
@@ -149,39 +139,27 @@ fn damage_log(node: &mut Node) {
 }
 
 #[test]
-fn a_write_that_a_stand_in_has_acknowledged_survives() {
-    let mut cluster = Cluster::start(3, &[]);
-    cluster.client(2).expect(WRITE_OLD);
-    cluster.client(2).expect("POST /v1/snapshot → 200");
-    cluster.stop_all();
-    let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
-    let original = start_stand_in(n1);
-    n3.restart();
-    n3.client().expect(WRITE_NEW);
-
-    // With its original directory, n1 could now elect n2, and neither has the write.
-    n1.kill();
-    n3.kill();
-    recover_and_expect(&[&original, &n1.data, &n2.data, &n3.data], &n2.arguments[1], "GET /v1/keys/x → 200 new");
-
-    // Omitting `--join` would get past this refusal, and start an old copy.
-    n1.data = original;
-    n1.arguments.push("--join".into());
-    expect_refusal(n1, &advice("Restart from the last directory"));
+fn a_founder_is_refused_in_place_of_a_node_that_has_joined() {
+    let mut cluster = Cluster::start(1, &[]);
+    cluster.nodes[0].arguments.push("--join".into());
+    let refusal = format!("but this node has --join{}", advice("Restart from the last directory"));
+    expect_refusal(&mut cluster.nodes[0], &refusal);
 }
 
 #[test]
 fn the_writes_of_both_sides_survive_after_two_added_nodes_have_founded_a_cluster() {
     let (mut cluster, peers) = grown_cluster();
     cluster.stop_all();
-    for node in &mut cluster.nodes {
-        node.arguments = vec!["--peers".into(), peers.clone()];
-    }
+    let second = temporary_folder();
+    init_cluster(second.path(), &["--peers", &peers]);
     let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
-    start_stand_in(n2);
-    start_stand_in(n3);
+    for node in [&mut *n2, &mut *n3] {
+        node.data = second.path().join(&node.id);
+        node.restart();
+    }
     n2.client().expect(WRITE_STRAY);
     n3.client().expect(READ_STRAY);
+    n1.arguments = vec!["--peers".into(), peers.clone()];
     n1.restart();
     for node in [&n1, &n2, &n3] {
         node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Recover a cluster")));
@@ -189,28 +167,8 @@ fn the_writes_of_both_sides_survive_after_two_added_nodes_have_founded_a_cluster
 
     cluster.stop_all();
     let [n1, n2, n3] = &cluster.nodes[..] else { unreachable!() };
-    recover_and_expect(&[&n1.data], &peers, "GET /v1/keys/x → 200 old");
-    recover_and_expect(&[&n2.data, &n3.data], &peers, READ_STRAY);
-}
-
-#[test]
-fn the_writes_of_both_sides_survive_after_the_only_founder_was_wiped() {
-    let (mut cluster, peers) = grown_cluster();
-    cluster.stop_all();
-    let [n1, n2, n3] = &mut cluster.nodes[..] else { unreachable!() };
-    start_stand_in(n1);
-    n1.client().expect(WRITE_STRAY);
-    n2.restart();
-    n3.restart();
-    n2.client().expect(WRITE_NEW);
-    for node in [&n1, &n2, &n3] {
-        node.wait_for_warning(&format!("{EITHER_SIDE}{}", advice("Recover a cluster")));
-    }
-
-    cluster.stop_all();
-    let [n1, n2, n3] = &cluster.nodes[..] else { unreachable!() };
-    recover_and_expect(&[&n1.data], &peers, READ_STRAY);
-    recover_and_expect(&[&n2.data, &n3.data], &peers, "GET /v1/keys/x → 200 new");
+    recover_and_expect(&[&n1.data], &peers, &[ACCEPT_LOSS], "GET /v1/keys/x → 200 old");
+    recover_and_expect(&[&n2.data, &n3.data], &peers, &[], READ_STRAY);
 }
 
 #[test]
@@ -221,7 +179,7 @@ fn a_write_survives_damage_to_one_of_the_two_nodes_that_have_it() {
     n2.client().expect(WRITE_NEW);
     damage_log(n3);
     n1.restart();
-    replace_disk(n3, n1, &n1.arguments[1]);
+    replace_disk(n3, n1);
     expect_everywhere(&cluster, "GET /v1/keys/x → 200 new");
 }
 
@@ -233,7 +191,7 @@ fn a_cluster_of_two_recovers_from_damage_to_one() {
     damage_log(n2);
     expect_error(n1, "DELETE", "/v1/members/n2", &advice("Recover a cluster"));
     n1.kill();
-    recover_and_expect(&[&n1.data], &n1.arguments[1], "GET /v1/keys/x → 200 new");
+    recover_and_expect(&[&n1.data], &n1.arguments[1], &[], "GET /v1/keys/x → 200 new");
 }
 
 #[test]
@@ -275,16 +233,14 @@ fn a_stop_marker_of_release_0_1_5_counts_but_its_advice_is_not_repeated() {
 }
 
 #[test]
-fn a_node_says_where_its_directory_is_and_whether_it_is_new() {
+fn a_node_says_where_its_directory_is() {
     let folder = temporary_folder();
     let data = folder.path().canonicalize().unwrap().join("d1");
-    for kind in ["new", "existing"] {
-        let mut program = command(PROGRAM);
-        program.current_dir(&folder);
-        let mut node = Node::start_with(program, "n1", "d1".as_ref(), &["--peers=n1=127.0.0.1:0"]).unwrap();
-        node.line_after("n1 leads").unwrap();
-        assert!(node.stdout().contains(&format!("n1 uses the {kind} data directory {}", data.display())));
-    }
+    init_founder("n1", &data, &[]);
+    let mut program = command(PROGRAM);
+    program.current_dir(&folder);
+    let mut node = Node::start_with(program, "n1", "d1".as_ref(), &["--peers=n1=127.0.0.1:0"]).unwrap();
+    assert_eq!(node.line_after("n1 uses the data directory ").unwrap(), data.to_str().unwrap());
 }
 
 #[test]
@@ -294,30 +250,26 @@ fn a_node_whose_directory_is_moved_stays_stopped_until_it_is_back() {
     node.client().expect(WRITE_OLD);
     let moved = node.data.with_extension("moved");
     fs::rename(&node.data, &moved).unwrap();
-    expect_to_stay_stopped(node, "wal was deleted, moved or changed");
-    fs::remove_file(node.data.join("stopped")).unwrap();
-    expect_refusal(node, &format!("wal is missing{}", advice("Restart from the last directory")));
+    let (status, why) = node.wait_for_end();
+    assert!(status == Some(2) && why.contains(&advice("Restart from the last directory")), "{why}");
+    expect_refusal(node, "does not exist");
 
-    fs::rename(&node.data, node.data.with_extension("aside")).unwrap();
     fs::rename(&moved, &node.data).unwrap();
     node.restart();
     node.client().expect("GET /v1/keys/x → 200 old");
 }
 
 #[test]
-fn a_founder_that_first_starts_with_the_peers_of_a_grown_cluster_stays_stopped_and_can_join() {
-    let folder = temporary_folder();
-    let ports = [(); 4].map(|()| reserve_port());
-    let founders = format!("n1={},n2={},n3={}", ports[0].address, ports[1].address, ports[2].address);
-    let grown = format!("{founders},n4={}", ports[3].address);
-    let start = |id, peers| Node::start(id, &folder.path().join(id), &["--peers", peers]).unwrap();
-    let n1 = start("n1", &founders);
-    let _n2 = start("n2", &founders);
-    n1.client().expect(WRITE_OLD);
-    expect_error(&n1, "PUT", "/v1/members/n4", &advice("Add a node"));
-    let _n4 = add_node(&n1, "n4", &grown);
+fn a_node_whose_log_is_moved_stays_stopped_until_it_is_back() {
+    let mut cluster = Cluster::start(1, &[]);
+    let node = &mut cluster.nodes[0];
+    node.client().expect(WRITE_OLD);
+    let moved = node.data.with_extension("wal");
+    fs::rename(node.data.join("wal"), &moved).unwrap();
+    expect_to_stay_stopped(node, "wal was deleted, moved or changed");
 
-    expect_to_stay_stopped(&mut start("n3", &grown), "n3 would create a new cluster of size 4");
-    n1.client().expect("DELETE /v1/members/n3 → 200");
-    add_node(&n1, "n3", &grown).client().expect("GET /v1/keys/x → 200 old");
+    fs::rename(&moved, node.data.join("wal")).unwrap();
+    fs::remove_file(node.data.join("stopped")).unwrap();
+    node.restart();
+    node.client().expect("GET /v1/keys/x → 200 old");
 }

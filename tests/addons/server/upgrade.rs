@@ -89,7 +89,7 @@ fn the_nodes_of_an_earlier_release_and_a_cluster_recovered_from_them_ignore_each
     // The new n1 and n2 are a majority of three. The old n3 returns with two founders that have never run, and so have
     // no cluster ID. They are a majority of five.
     let directories = ["n1", "n2", "n3"].map(|id| folder.path().join(id));
-    let report = recover(&directories.each_ref().map(|path| path.as_path()), folder.path(), &peers(3));
+    let report = recover(&directories.each_ref().map(|path| path.as_path()), folder.path(), &peers(3), &[]);
     let mut new: Vec<_> = start_commands(&report).take(2).map(Started::from_command).collect();
     new[0].client.expect(r#"PUT /v1/keys/new?id=2 {"value":""} → 200"#);
     let old = ["n3", "n4", "n5"].map(start_old);

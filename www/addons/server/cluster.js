@@ -41,6 +41,9 @@ const REST_MS = 500;
 /** How often to see whether the next scene is due. Nobody notices so short a delay. */
 const TICK_MS = 50;
 
+const NEEDS_KEY = 'This cluster has a secret. Open the whole URL that the cluster command printed, with its “#key”.';
+const NOT_RESPONDING = 'The cluster command is not responding. This page will resume when it is back.';
+
 const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
 const page = find('main');
 const sentence = find('.sentence');
@@ -134,20 +137,33 @@ function beginAnew() {
   nextSceneAt = 0;
 }
 
+/** A cluster with a secret prints this page's URL with a key. It may be pasted into an open tab, without a reload. */
+function keyHeaders() {
+  const key = new URLSearchParams(location.hash.slice(1)).get('key');
+  return new Headers(key ? { authorization: `Bearer ${encodeURIComponent(key)}` } : {});
+}
+
+/** @param {string} [reason] */
+function showNoCluster(reason) {
+  beginAnew();
+  delete page.dataset.live;
+  if (reason) say(reason);
+}
+
 async function poll() {
   try {
     if (document.hidden) beginAnew();
     else {
-      const response = await fetch(`nodes.json?${order.times}`, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+      const request = { headers: keyHeaders(), signal: AbortSignal.timeout(TIMEOUT_MS) };
+      const response = await fetch(`nodes.json?${order.times}`, request);
       // The sentence of index.html stays, which says how to start a cluster.
       if (response.status === 404 && !hasAnswered) return;
-      order.add((await response.json()).nodes);
+      if (response.status === 401) showNoCluster(NEEDS_KEY);
+      else order.add((await response.json()).nodes);
       hasAnswered = true;
     }
   } catch {
-    beginAnew();
-    delete page.dataset.live;
-    if (hasAnswered) say('The cluster command is not responding. This page will resume when it is back.');
+    showNoCluster(hasAnswered ? NOT_RESPONDING : undefined);
   }
   setTimeout(poll, order.polls > 0 ? POLL_MS : RETRY_MS);
 }

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
+use crate::addons::server::identity::{DEFAULT_NAME, Facts, Identity};
 use crate::addons::server::node::folder;
 use crate::addons::server::remedies::{REPAIR_LOCAL_CLUSTER, advise, cannot_use};
 use crate::host::private_files;
@@ -23,13 +24,14 @@ struct Founding {
     nodes: u8,
     /// The nodes from n1 to this number have had a log.
     started: u8,
-    /// The cluster's name, if `recover` has founded it.
+    /// The cluster's name, if `init` or `recover` has founded it.
     #[serde(skip_serializing_if = "Option::is_none")]
     cluster: Option<String>,
 }
 
-/// Records that `recover` has written the directories of `nodes` into `directory`, so that `cluster` can start them.
-pub(in crate::addons::server) fn note_recovered(directory: &Path, cluster: &str, nodes: NodeSet) -> io::Result<()> {
+/// Records that `init` or `recover` has written the directories of `nodes` into `directory`, so that `cluster` can start
+/// them.
+pub(in crate::addons::server) fn note_created(directory: &Path, cluster: &str, nodes: NodeSet) -> io::Result<()> {
     let last = nodes.iter().last().map_or(0, |last| last.0);
     Founding { format: FORMAT, nodes: last, started: last, cluster: Some(cluster.into()) }.write(directory)
 }
@@ -72,10 +74,10 @@ fn is_used(path: &Path, id: NodeId) -> bool {
 }
 
 /// After a `recover` that was killed, the operator expects data in `path`, and not a new cluster.
-fn check_no_unfinished_recovery(path: &Path) -> Result<(), Refused> {
+fn check_no_unfinished_output(path: &Path) -> Result<(), Refused> {
     match folder::unfinished_name(path) {
         Some(unfinished) if unfinished.exists() => Err(Refused(format!(
-            "`recover` has not finished writing {}: unless it is still running, delete {} and run it again",
+            "`init` or `recover` has not finished writing {}: unless it is still running, delete {} and run it again",
             path.display(),
             unfinished.display()
         ))),
@@ -96,7 +98,7 @@ impl Folders {
                 return Err(Refused(advise(observation, REPAIR_LOCAL_CLUSTER)));
             }
             None => {
-                check_no_unfinished_recovery(path)?;
+                check_no_unfinished_output(path)?;
                 Founding { format: FORMAT, nodes, started: 0, cluster: None }
             }
             Some(NodeId(last)) => {
@@ -135,6 +137,12 @@ impl Folders {
     /// Whether the node once had files that are now all gone.
     pub(super) fn is_lost(&self, id: NodeId) -> bool {
         self.has_run_before(id) && !is_used(&self.path, id)
+    }
+
+    /// Creates the directory of a founder that has never run. Its first leader will choose the cluster ID.
+    pub(super) fn create(&self, node: NodeId) -> Result<(), Refused> {
+        let owner = Identity { node, cluster: DEFAULT_NAME.into(), founders: self.founding.nodes };
+        folder::create(&self.of(node), owner, Facts::default()).map_err(Refused)
     }
 
     /// Records that a node has a log. Nodes start in order, so the highest number is enough.

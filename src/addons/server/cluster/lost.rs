@@ -1,26 +1,23 @@
 //! The nodes whose directories are missing. Each stays down until the others confirm that it has been removed.
 //!
-//! Even with `--join`, an empty node votes and acknowledges writes as long as its name is a voter. That would turn the
-//! missing directory into an old copy, and putting it back could then lose those writes.
+//! An empty node in its place would turn the missing directory into an old copy, and putting that back could then lose
+//! writes.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use serde::Deserialize;
-use serde::de::IgnoredAny;
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
 use super::processes::{Processes, Start};
 use crate::addons::server::node::access::Secret;
+use crate::addons::server::node::membership::Membership;
 use crate::addons::server::node::{folder, log};
-use crate::types::{LogIndex, NodeId, NodeSet};
+use crate::sim::Refused;
+use crate::types::NodeId;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// A suspended node never responds, and must not keep the others from being asked.
-const ANSWER_TIME: Duration = Duration::from_secs(2);
-const RESPONSE_BYTES: u64 = 64 << 10;
 
 #[derive(Default)]
 pub(super) struct LostNodes {
@@ -32,17 +29,17 @@ pub(super) struct LostNodes {
 }
 
 impl LostNodes {
-    /// Waits until one of the nodes is removed, which is forever if none is lost.
-    pub(super) async fn next_removed(&self, secret: &Secret) -> NodeId {
+    /// Waits until one of the nodes is removed, which is forever if none is lost. Also returns the evidence.
+    pub(super) async fn next_removed(&self, secret: &Secret) -> (NodeId, Membership) {
         if self.directories.is_empty() {
             return std::future::pending().await;
         }
         loop {
             for address in &self.witnesses {
-                if let Ok(Some(membership)) = timeout(ANSWER_TIME, Membership::fetch(address, secret)).await
-                    && let Some(id) = self.directories.keys().find(|id| membership.confirms_removal(**id))
+                if let Ok(membership) = Membership::fetch(address, secret).await
+                    && let Some(id) = self.directories.keys().find(|id| membership.lets_join(**id))
                 {
-                    return *id;
+                    return (*id, membership);
                 }
             }
             sleep(POLL_INTERVAL).await;
@@ -50,7 +47,7 @@ impl LostNodes {
     }
 
     /// Starts a removed node as a new one. A failure leaves the other nodes running.
-    pub(super) fn start_joining(&mut self, id: NodeId, processes: &mut Processes) {
+    pub(super) fn start_joining(&mut self, id: NodeId, membership: &Membership, processes: &mut Processes) {
         let Some(directory) = self.directories.remove(&id) else { return };
         // The user may have put the directory back in the meantime.
         if !folder::is_new(&directory) {
@@ -58,36 +55,13 @@ impl LostNodes {
         }
         let mut arguments = self.arguments.clone();
         arguments.push("--join".into());
-        match processes.start(id, &directory, &arguments) {
+        let created = membership.create_directory(id, &directory).map_err(Refused);
+        match created.and_then(|()| processes.start(id, &directory, &arguments)) {
             Ok(Start::Listening) => {
                 log::notice(format!("{id} is no longer a voter, so it was started as a new node that you can add"));
             }
             Ok(Start::Failed { .. }) => log::warn(format!("{id} could not start: see the message above")),
             Err(why) => log::warn(format!("{id} could not start: {why}")),
         }
-    }
-}
-
-/// The part of `/v1/status` that shows who is a member.
-#[derive(Deserialize)]
-struct Membership {
-    /// These may not be committed yet.
-    voters: NodeSet,
-    committed_members: NodeSet,
-    commit_index: LogIndex,
-    last_index: LogIndex,
-}
-
-impl Membership {
-    async fn fetch(address: &str, secret: &Secret) -> Option<Membership> {
-        // A node that lags may show a removal that has since been undone. The health check is a linearizable read.
-        secret.get_json::<IgnoredAny>(address, "/v1/health", RESPONSE_BYTES).await.ok()?;
-        secret.get_json(address, "/v1/status", RESPONSE_BYTES).await.ok()
-    }
-
-    /// A learner counts as removed, because a node that is removed and added between two polls is one until it runs.
-    fn confirms_removal(&self, id: NodeId) -> bool {
-        let is_committed = !self.committed_members.contains(id) || self.commit_index == self.last_index;
-        is_committed && !self.voters.contains(id)
     }
 }

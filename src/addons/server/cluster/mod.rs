@@ -16,7 +16,7 @@ mod lost;
 mod processes;
 mod relay;
 
-pub(super) use folders::note_recovered;
+pub(super) use folders::note_created;
 
 use std::convert::Infallible;
 use std::ffi::OsString;
@@ -77,11 +77,11 @@ fn loopback(port: u16) -> SocketAddr {
 /// Reports the nodes that end, and starts the lost ones once that is safe.
 async fn supervise(processes: &mut Processes, mut lost: LostNodes, secret: &Secret) -> Infallible {
     loop {
-        let removed = tokio::select! {
+        let (removed, membership) = tokio::select! {
             never = processes.report() => match never {},
-            id = lost.next_removed(secret) => id,
+            removal = lost.next_removed(secret) => removal,
         };
-        lost.start_joining(removed, processes);
+        lost.start_joining(removed, &membership, processes);
     }
 }
 
@@ -155,6 +155,9 @@ impl Cluster {
             lost.witnesses.push(addresses[&id].clone());
 
             let has_run_before = folders.has_run_before(id);
+            if !has_run_before {
+                folders.create(id)?;
+            }
             match processes.start(id, &folders.of(id), &arguments)? {
                 Start::Listening => running.push(id),
                 // To outlive the loss of a node is what a cluster is for.
@@ -168,11 +171,7 @@ impl Cluster {
         };
 
         let address = &addresses[member];
-        let curl = if secret.exists() {
-            format!("curl -H {}", output::quoted("Authorization: Bearer SECRET"))
-        } else {
-            "curl".to_string()
-        };
+        let curl = secret.curl();
         for (id, restart_command) in not_started {
             log::warn(format!(
                 "{id} could not start, so the others are running without it. Follow its message before you start \
@@ -183,6 +182,9 @@ impl Cluster {
         let body = output::quoted(r#"{"value":"7"}"#);
         log::plain(format!("Write with: {curl} -X PUT {address}/v1/keys/x -d {body}"));
         log::plain(format!("Read with:  {curl} {address}/v1/keys/x"));
+        if self.data.is_none() {
+            log::plain("The data is temporary. To keep it, start `cluster` with --data DIR.");
+        }
         Ok(lost)
     }
 
@@ -197,17 +199,20 @@ impl Cluster {
     ) -> Result<(), Refused> {
         let files = tokio::task::spawn_blocking(|| given_site.map_or_else(page::load, Ok)).await.map_err(failed)?;
         match &files {
-            Ok(_) => log::plain(format!("Watch at http://{}/cluster/", listener.local_addr().map_err(failed)?)),
+            Ok(_) => {
+                let key = secret.view_key().map(|key| format!("#key={key}")).unwrap_or_default();
+                log::plain(format!("Watch at http://{}/cluster/{key}", listener.local_addr().map_err(failed)?));
+            }
             Err(why) if self.watch.is_none() => {
                 log::warn(format!("the nodes keep running, but the web app is unavailable: {why}"));
             }
             Err(_) => return files.map(drop),
         }
-        if files.is_ok() && secret.exists() {
-            log::plain("The web app needs no secret: any program on this computer can read keys and values there.");
-        }
-        let ended = if self.watch.is_some() { "the page, but not the nodes" } else { "the cluster" };
-        log::plain(format!("Ctrl-C ends {ended}."));
+        log::plain(match (&self.watch, &self.data) {
+            (Some(_), _) => "Ctrl-C ends the page, but not the nodes.",
+            (None, Some(_)) => "Ctrl-C ends the cluster.",
+            (None, None) => "Ctrl-C ends the cluster and deletes its data.",
+        });
         log::flush();
         // If that output was lost, nobody knows the addresses, so stop. `main` turns the loss into the exit code.
         if output::is_stdout_lost() {

@@ -1,12 +1,12 @@
 //! Serves the site, and passes the page's questions on to the nodes. So the page outlives any node, and never has the
-//! secret. In return, any local program can read the reports, which `cluster` points out when it starts.
+//! secret. If there is one, the page needs the view key from the URL that `cluster` prints.
 
 use std::io::ErrorKind;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use axum::extract::State;
-use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE, WWW_AUTHENTICATE};
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use serde_json::{Value, json};
@@ -19,6 +19,7 @@ use crate::host::site::compressed::Site;
 use crate::host::site::responses::{file_name, not_found, redirect};
 use crate::types::NodeId;
 
+const REPORTS: &str = "cluster/nodes.json";
 /// A node that takes longer counts as silent. The page gets all reports at once, so a suspended node delays the others
 /// by this much.
 const ANSWER_TIME: Duration = Duration::from_millis(500);
@@ -43,7 +44,11 @@ async fn respond(State(relay): State<Arc<Relay>>, uri: Uri, headers: HeaderMap) 
     let name = file_name(uri.path());
     if !names_loopback(&headers) {
         (StatusCode::FORBIDDEN, "This server accepts only the host names 127.0.0.1 and localhost.\n").into_response()
-    } else if name == "cluster/nodes.json" {
+    } else if name == REPORTS && !relay.secret.admits_viewer(&headers) {
+        let why = "This cluster has a secret: open the whole URL that `cluster` has printed, or send the secret as \
+                   `Authorization: Bearer SECRET`.\n";
+        (StatusCode::UNAUTHORIZED, [(WWW_AUTHENTICATE, "Bearer")], why).into_response()
+    } else if name == REPORTS {
         let reports = json!({ "nodes": reports(&relay, uri.query().unwrap_or_default()).await }).to_string();
         ([(CONTENT_TYPE, "application/json"), (CACHE_CONTROL, "no-store")], reports).into_response()
     } else if let Some(file) = relay.site.file(&name, &headers).await {

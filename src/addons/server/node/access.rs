@@ -13,11 +13,12 @@ use axum::http::{HeaderMap, StatusCode};
 use clap::Args;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+use sha2::{Digest, Sha256};
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::TcpStream;
 
 use crate::host::site::responses::{host_name, is_loopback_name};
-use crate::host::{input, net};
+use crate::host::{input, net, output};
 use crate::sim::Refused;
 use crate::types::{NodeId, excerpt};
 
@@ -27,6 +28,8 @@ const SECRET_INPUT: input::Kind =
 const SECRET_VARIABLE: &str = "RAFT_PLAYGROUND_SECRET";
 pub(super) const NEEDS_SECRET: &str =
     "is not a loopback address, so all nodes need a shared secret: pass --secret-file, or set RAFT_PLAYGROUND_SECRET";
+/// The default of `--peers`.
+pub(in crate::addons::server) const ONE_NODE: &str = "n1=127.0.0.1:8101";
 /// The limit on the status line and headers of a response.
 const HEAD_BYTES: u64 = 4 << 10;
 
@@ -123,9 +126,25 @@ pub(in crate::addons::server) fn names_loopback(headers: &HeaderMap) -> bool {
     is_loopback_name(&name) || name.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
 }
 
+fn has_bearer_token(headers: &HeaderMap, expected: &str) -> bool {
+    let credentials = headers.get(AUTHORIZATION).and_then(|value| value.to_str().ok()?.split_once(' '));
+    credentials.is_some_and(|(scheme, token)| {
+        scheme.eq_ignore_ascii_case("bearer") && net::is_same_secret(token.trim(), expected)
+    })
+}
+
 impl Secret {
     pub(in crate::addons::server) fn exists(&self) -> bool {
         self.0.is_some()
+    }
+
+    /// How a printed `curl` command begins.
+    pub(in crate::addons::server) fn curl(&self) -> String {
+        if self.exists() {
+            format!("curl -H {}", output::quoted("Authorization: Bearer SECRET"))
+        } else {
+            "curl".into()
+        }
     }
 
     /// Whether the node may listen at or connect to this address.
@@ -154,15 +173,24 @@ impl Secret {
             let why = "this node has no secret, so it accepts only requests addressed to 127.0.0.1 or localhost";
             return Err((StatusCode::FORBIDDEN, why));
         };
-        let credentials = header(AUTHORIZATION.as_str()).and_then(|value| value.split_once(' '));
-        let has_secret = credentials.is_some_and(|(scheme, token)| {
-            scheme.eq_ignore_ascii_case("bearer") && net::is_same_secret(token.trim(), secret)
-        });
-        if !has_secret {
+        if !has_bearer_token(headers, secret) {
             let why = "the secret is missing or wrong: expected `Authorization: Bearer SECRET`";
             return Err((StatusCode::UNAUTHORIZED, why));
         }
         Ok(())
+    }
+
+    /// The key with which a browser may watch the nodes, if there is a secret. It is part of a URL that a whole class
+    /// may see, so it allows no writes, and doesn't reveal the secret.
+    pub(in crate::addons::server) fn view_key(&self) -> Option<String> {
+        let digest = Sha256::digest(format!("raft-playground view key {}", self.0.as_ref()?));
+        Some(digest[..16].iter().map(|byte| format!("{byte:02x}")).collect())
+    }
+
+    /// Whether a request may see the nodes' keys and values in the web app.
+    pub(in crate::addons::server) fn admits_viewer(&self, headers: &HeaderMap) -> bool {
+        let Some((secret, key)) = self.0.as_ref().zip(self.view_key()) else { return true };
+        has_bearer_token(headers, &key) || has_bearer_token(headers, secret)
     }
 
     /// Sends a GET request to a node. If the node accepts it, returns the connection, positioned after the response

@@ -3,10 +3,12 @@
 use std::fs;
 use std::io::{self, ErrorKind, Seek, Write};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::SystemTime;
 
-use crate::addons::server::remedies::cannot_use;
-use crate::addons::server::storage::{PARTIAL, USED_FOLDER_FILES};
+use crate::addons::server::identity::{Facts, Identity};
+use crate::addons::server::remedies::{USE_LAST_DIRECTORY, advise, cannot_use};
+use crate::addons::server::storage::{self, PARTIAL, USED_FOLDER_FILES};
 use crate::addons::server::{File, Folder, Stat};
 use crate::host::private_files::{self, Lock};
 
@@ -16,15 +18,29 @@ pub(in crate::addons::server) fn is_new(path: &Path) -> bool {
     USED_FOLDER_FILES.iter().all(|name| fs::metadata(path.join(name)).is_err_and(means_missing))
 }
 
-/// The name under which `recover` writes its output `path`. Returns `None` if that can't be told from `path` itself.
+/// Creates the directory of a node that has never run, or fills an existing one that has no node's files.
+pub(in crate::addons::server) fn create(path: &Path, owner: Identity, facts: Facts) -> Result<(), String> {
+    let in_use = || advise(format!("{} already has a node's files", path.display()), USE_LAST_DIRECTORY);
+    let folder = LockedFolder::create(path).map_err(|error| match error.kind() {
+        ErrorKind::WouldBlock => in_use(),
+        _ => cannot_use(path, &error),
+    })?;
+    if !is_new(path) {
+        return Err(in_use());
+    }
+    storage::create_with_log(Arc::new(folder), owner, facts).map_err(|error| cannot_use(path, &error))
+}
+
+/// The name under which `init` and `recover` write their output `path`. Returns `None` if that can't be told from
+/// `path` itself.
 pub(in crate::addons::server) fn unfinished_name(path: &Path) -> Option<PathBuf> {
     let mut name = path.file_name().filter(|_| !is_unfinished(path))?.to_owned();
     name.push(PARTIAL);
     Some(path.with_file_name(name))
 }
 
-/// Whether a data directory is part of an output that `recover` hasn't finished.
-pub(in crate::addons::server) fn is_unfinished_recovery(path: &Path) -> bool {
+/// Whether a data directory is part of an output that `init` or `recover` hasn't finished.
+pub(in crate::addons::server) fn is_unfinished_output(path: &Path) -> bool {
     let resolved = path.canonicalize().or_else(|_| std::path::absolute(path));
     resolved.is_ok_and(|path| path.parent().is_some_and(is_unfinished))
 }
@@ -39,6 +55,8 @@ pub(in crate::addons::server) struct LockedFolder {
     path: PathBuf,
     /// For messages, whose reader may not know the node's working directory.
     pub absolute: PathBuf,
+    /// What the names of its files begin with. It is empty, except for a discarded log.
+    prefix: String,
     _lock: Option<Lock>,
 }
 
@@ -47,12 +65,12 @@ impl LockedFolder {
     pub(super) fn open(path: &Path) -> Result<LockedFolder, String> {
         let absolute = std::path::absolute(path).map_err(|error| cannot_use(path, &error))?;
         let name = absolute.display();
-        if is_unfinished_recovery(path) {
+        if is_unfinished_output(path) {
             return Err(format!(
-                "{name} is the unfinished output of `recover`: delete that output, and run the command again"
+                "{name} is the unfinished output of `init` or `recover`: delete that output, and run the command again"
             ));
         }
-        LockedFolder::create(path).map_err(|error| match error.kind() {
+        LockedFolder::lock(path).map_err(|error| match error.kind() {
             ErrorKind::WouldBlock => format!(
                 "another node is running in {name}, or `recover` or `dump` is reading it: check --data, or stop that \
                  process first"
@@ -64,10 +82,13 @@ impl LockedFolder {
     /// Creates the directory if necessary, and locks it until this value is dropped.
     pub(in crate::addons::server) fn create(path: &Path) -> io::Result<LockedFolder> {
         private_files::create_folder(path)?;
+        LockedFolder::lock(path)
+    }
+
+    fn lock(path: &Path) -> io::Result<LockedFolder> {
         // Even a directory that has files may be new, because somebody may just have copied or moved it here.
         private_files::sync_ancestors(path)?;
-        let lock = Lock::exclusive(&path.join(LOCK))?;
-        Ok(LockedFolder { path: path.into(), absolute: std::path::absolute(path)?, _lock: Some(lock) })
+        LockedFolder::new(path, String::new(), Some(Lock::exclusive(&path.join(LOCK))?))
     }
 
     /// Opens a directory without changing it. Fails with `WouldBlock` if a node is running there.
@@ -78,56 +99,78 @@ impl LockedFolder {
             Err(error) if error.kind() == ErrorKind::NotFound => None,
             Err(error) => return Err(error),
         };
-        Ok(LockedFolder { path: path.into(), absolute: std::path::absolute(path)?, _lock: lock })
+        LockedFolder::new(path, String::new(), lock)
+    }
+
+    /// Opens the discarded log in the directory `path` whose files have this prefix. They never change, so its node
+    /// may be running.
+    pub(in crate::addons::server) fn open_discarded(path: &Path, prefix: String) -> io::Result<LockedFolder> {
+        LockedFolder::new(path, prefix, None)
+    }
+
+    fn new(path: &Path, prefix: String, lock: Option<Lock>) -> io::Result<LockedFolder> {
+        Ok(LockedFolder { path: path.into(), absolute: std::path::absolute(path)?, prefix, _lock: lock })
+    }
+
+    fn file(&self, name: &str) -> PathBuf {
+        self.path.join(self.prefix.clone() + name)
     }
 }
 
 impl Folder for LockedFolder {
     fn path(&self, name: &str) -> String {
-        self.absolute.join(name).display().to_string()
-    }
-
-    fn create_if_missing(&self) -> io::Result<()> {
-        private_files::create_folder(&self.path)
+        self.absolute.join(self.prefix.clone() + name).display().to_string()
     }
 
     fn names(&self) -> io::Result<Vec<String>> {
-        fs::read_dir(&self.path)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned())).collect()
+        let mut names = Vec::new();
+        for entry in fs::read_dir(&self.path)? {
+            names.extend(entry?.file_name().to_string_lossy().strip_prefix(&self.prefix).map(String::from));
+        }
+        Ok(names)
     }
 
     fn read(&self, name: &str) -> io::Result<Vec<u8>> {
-        fs::read(self.path.join(name))
+        fs::read(self.file(name))
     }
 
     fn stat(&self, name: &str) -> io::Result<Stat> {
-        let metadata = fs::metadata(self.path.join(name))?;
+        let metadata = fs::metadata(self.file(name))?;
         Ok(Stat { length: metadata.len(), modified: metadata.modified()? })
     }
 
     fn create(&self, name: &str) -> io::Result<Box<dyn File>> {
         // The standard library can't truncate a file and open it for appending in one step.
         self.create_overwritable(name)?;
-        Ok(Box::new(fs::File::options().append(true).open(self.path.join(name))?))
+        Ok(Box::new(fs::File::options().append(true).open(self.file(name))?))
     }
 
     fn create_overwritable(&self, name: &str) -> io::Result<Box<dyn File>> {
-        let file = fs::File::create(self.path.join(name))?;
-        // Ignore a failure, since some file systems have no permissions.
-        drop(private_files::keep_private(&self.path.join(name), 0o600));
+        let file = fs::File::create(self.file(name))?;
+        private_files::keep_private_if_possible(&self.file(name), 0o600)?;
         Ok(Box::new(file))
     }
 
     fn sync_file(&self, name: &str) -> io::Result<()> {
         // Windows syncs only files that are open for writing.
-        fs::File::options().read(true).write(cfg!(windows)).open(self.path.join(name))?.sync_all()
+        fs::File::options().read(true).write(cfg!(windows)).open(self.file(name))?.sync_all()
+    }
+
+    fn link(&self, from: &str, to: &str) -> io::Result<()> {
+        private_files::unless_unsupported(fs::hard_link(self.file(from), self.file(to)))?;
+        // Some file systems have no hard links.
+        if !fs::exists(self.file(to))? {
+            fs::copy(self.file(from), self.file(to))?;
+        }
+        self.sync_file(to)
     }
 
     fn rename(&self, from: &str, to: &str) -> io::Result<()> {
-        fs::rename(self.path.join(from), self.path.join(to))
+        fs::rename(self.file(from), self.file(to))
     }
 
     fn remove(&self, name: &str) -> io::Result<()> {
-        fs::remove_file(self.path.join(name))
+        fs::remove_file(self.file(name))
     }
 
     fn sync(&self) -> io::Result<()> {
@@ -153,7 +196,7 @@ impl File for fs::File {
     fn stamp(&mut self) -> io::Result<SystemTime> {
         // The kernel may stamp writes with a clock that ticks only every few milliseconds, so another program's write
         // could get the same time as ours. The precise time differs from that. Some file systems don't let us set it.
-        drop(self.set_modified(SystemTime::now()));
+        private_files::unless_unsupported(self.set_modified(SystemTime::now()))?;
         self.modified()
     }
 }

@@ -15,15 +15,15 @@
 //! | `http/` | the routes for clients and operators |
 //! | `peers/` | the connections between nodes |
 //! | `access.rs` | addresses, the secret, and who is admitted |
-//! | `joined_cluster.rs` | asks the peers of a joining node for their cluster's name |
+//! | `membership.rs` | asks a running node whether another one may join |
 //! | `folder.rs` | the real files behind the storage |
 //! | `log.rs` | what a node prints |
 
 pub(super) mod access;
 pub(super) mod folder;
 mod http;
-mod joined_cluster;
 pub(super) mod log;
+pub(super) mod membership;
 mod peers;
 mod running;
 mod shared;
@@ -41,12 +41,12 @@ use std::time::Instant;
 use clap::Args;
 use tokio::net::TcpListener;
 
-use crate::addons::server::identity::{ID_SEPARATOR, chosen_name, is_recovered};
-use crate::addons::server::remedies::{USE_LAST_DIRECTORY, advise};
-use crate::addons::server::{Identity, Replica, Settings, Storage};
+use crate::addons::server::identity::{DEFAULT_NAME, ID_SEPARATOR, chosen_name};
+use crate::addons::server::remedies::{USE_LAST_DIRECTORY, advise, advise_on_empty_directory, cannot_use};
+use crate::addons::server::{Replica, Settings, Storage};
 use crate::host::net;
 use crate::sim::Refused;
-use crate::types::{NodeId, NodeSet, Span};
+use crate::types::{NodeId, Span};
 use access::{Addresses, NEEDS_SECRET, Secret, SecretArgs};
 use folder::LockedFolder;
 use peers::{OwnProcess, Peers};
@@ -62,16 +62,13 @@ const RESERVED_FILES: u64 = 96;
 const DEFAULT_ELECTION_TIMEOUT: Span = Span::millis(300);
 /// The exit status of a node that has printed why it stops.
 pub(super) const ERROR_STATUS: u8 = 2;
-/// The signal for a write beyond the file size limit.
-#[cfg(unix)]
-const SIGXFSZ: i32 = 25;
 
 const EXAMPLES: &str = "\
+The directory must exist: `raft-playground init` creates it.
+
 Examples:
-  raft-playground node --id n1 --data d1 \\
+  raft-playground node --id n1 --data demo/n1 \\
     --peers n1=127.0.0.1:8101,n2=127.0.0.1:8102,n3=127.0.0.1:8103
-  raft-playground node --id n4 --data d4 --peers n1=127.0.0.1:8101,n4=127.0.0.1:8104 --join
-  curl -X PUT 127.0.0.1:8101/v1/members/n4
   curl -X PUT 127.0.0.1:8101/v1/keys/x -d '{\"value\":\"7\"}'";
 
 #[derive(Args)]
@@ -80,20 +77,20 @@ pub(crate) struct NodeCommand {
     /// Name of this node, from n1 to n16
     #[arg(long, value_name = "NODE")]
     id: NodeId,
-    /// Directory for the write-ahead log and the snapshot
+    /// This node's data directory, with its write-ahead log and snapshot
     #[arg(long, value_name = "DIR")]
     data: PathBuf,
     /// Addresses of all nodes, including this one
-    #[arg(long, value_name = "n1=HOST:PORT,…", default_value = "n1=127.0.0.1:8101", value_parser = access::parse_addresses)]
+    #[arg(long, value_name = "n1=HOST:PORT,…", default_value = access::ONE_NODE, value_parser = access::parse_addresses)]
     peers: Addresses,
-    /// Wait to be added to a running cluster instead of creating a new one
+    /// Reject the directory of a founding member, such as the one that this node has replaced
     #[arg(long)]
     join: bool,
     /// Address to listen on [default: this node's address in --peers]
     #[arg(long, value_name = "IP:PORT", value_parser = parse_listen)]
     listen: Option<SocketAddr>,
     /// Cluster name; nodes with a different cluster name are rejected
-    #[arg(long, value_name = "NAME", default_value = "default", value_parser = parse_name)]
+    #[arg(long, value_name = "NAME", default_value = DEFAULT_NAME, value_parser = parse_name)]
     cluster: String,
     #[command(flatten)]
     secret: SecretArgs,
@@ -129,7 +126,7 @@ fn parse_listen(text: &str) -> Result<SocketAddr, &'static str> {
     text.parse().map_err(|_| "expected an IP address with a port, such as 127.0.0.1:8101")
 }
 
-fn parse_name(text: &str) -> Result<String, &'static str> {
+pub(super) fn parse_name(text: &str) -> Result<String, &'static str> {
     let chosen = chosen_name(text);
     let is_name =
         (1..=64).contains(&chosen.len()) && chosen.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
@@ -204,70 +201,23 @@ impl NodeCommand {
         block_on(self.serve())
     }
 
-    /// The identity that this node gets if its directory is new.
-    fn identity(&self) -> Identity {
-        let highest_peer = self.peers.keys().last().map_or(0, |last| last.0);
-        let founders = if self.join { 0 } else { highest_peer };
-        Identity { node: self.id, cluster: self.cluster.clone(), founders }
-    }
-
-    /// Rejects options that seem to describe another cluster than the one in the directory, since only a node's first
-    /// start decides the membership. `founders` is the stored number, and `first_members` is `None` if the membership
-    /// may have changed since.
-    fn check_founders(&self, founders: u8, first_members: Option<NodeSet>) -> Result<(), Refused> {
-        let is_founder = founders > 0;
-        if !is_founder {
+    /// A node that started with an empty log in place of its own would break its promises to the others. A typo or an
+    /// unmounted disk would be enough for that, so only `init` creates directories.
+    fn check_directory_exists(&self) -> Result<(), Refused> {
+        if !folder::is_new(&self.data) {
             return Ok(());
         }
+        let path = std::path::absolute(&self.data).map_err(|error| Refused(cannot_use(&self.data, &error)))?;
+        let name = path.display();
 
-        let folder = self.data.display();
-        if self.join {
-            let observation = format!("{folder} belongs to a founding member of a cluster, but this node has --join");
-            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
-        }
-
-        // A cluster of one or two can't change its membership without this node. In a larger one, or after a change,
-        // the extra peers may have become members while this node was down.
-        let Some(members) = first_members.filter(|members| (1..=2).contains(&members.len())) else { return Ok(()) };
-        let peers = self.peers.keys().copied().collect::<NodeSet>();
-        let others = peers.minus(members);
-        let could_elect_own_leader = 2 * others.len() > peers.len();
-        if could_elect_own_leader {
-            let observation = format!(
-                "{folder} belongs to an existing cluster whose members are {members}, but --peers also lists {others}"
-            );
-            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
-        }
-        Ok(())
-    }
-
-    /// `cluster` and `recover` keep each node's directory inside one of their own, which is easy to give by mistake.
-    fn check_level(&self) -> Result<(), Refused> {
-        let inner = self.data.join(self.id.to_string());
+        // `init`, `cluster` and `recover` keep each node's directory inside one of their own.
+        let inner = path.join(self.id.to_string());
         if !folder::is_new(&inner) {
-            let observation = format!("{} has no log, but {} does", self.data.display(), inner.display());
+            let observation = format!("{name} has no log, but {} does", inner.display());
             return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
         }
-        Ok(())
-    }
-
-    /// Rejects options with which a node must not found a cluster in its new directory.
-    fn check_founding(&self, founders: u8) -> Result<(), Refused> {
-        let folder = self.data.display();
-        if is_recovered(&self.cluster) {
-            let observation =
-                format!("{folder} has no log, but `recover` has written one for each node of `{}`", self.cluster);
-            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
-        }
-        // The founders of a cluster are always n1 to some last node.
-        if let Some(missing) = NodeId::all(founders).find(|id| !self.peers.contains_key(id)) {
-            let observation = format!(
-                "--peers is missing {missing}: number the nodes of a new cluster without gaps. If the cluster exists \
-                 already, the problem is that {folder} has no log"
-            );
-            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
-        }
-        Ok(())
+        let problem = if path.exists() { "has no node's files" } else { "does not exist" };
+        Err(Refused(advise_on_empty_directory(format!("{name} {problem}"), self.id)))
     }
 
     /// Where to listen, given this node's `own` entry in `--peers`. Fails if that address, or the IP address of a peer,
@@ -287,22 +237,18 @@ impl NodeCommand {
         Ok(address)
     }
 
-    /// A relative `--data` in the wrong working directory makes a member start empty, and only its operator can tell.
-    fn describe_directory(&self, folder: &LockedFolder) -> String {
-        let id = self.id;
-        let path = folder.absolute.display();
-        if folder::is_new(&self.data) {
-            format!("{id} uses the new data directory {path} and starts with an empty log")
-        } else {
-            format!("{id} uses the existing data directory {path}")
-        }
-    }
-
     /// Loads the node's state from its directory, and checks the options against it.
-    fn load(&self, folder: LockedFolder, identity: Identity) -> Result<(Storage, Replica), Refused> {
-        let (storage, warning) = Storage::open(Arc::new(folder), identity).map_err(Refused)?;
+    fn load(&self, folder: LockedFolder) -> Result<(Storage, Replica), Refused> {
+        let (storage, warning) = Storage::open(Arc::new(folder), self.id, &self.cluster).map_err(Refused)?;
         if let Some(warning) = warning {
             log::warn(format!("warning: {warning}"));
+        }
+
+        let is_founder = storage.files.identity.founders > 0;
+        if is_founder && self.join {
+            let folder = self.data.display();
+            let observation = format!("{folder} belongs to a founding member of a cluster, but this node has --join");
+            return Err(Refused(advise(observation, USE_LAST_DIRECTORY)));
         }
 
         let election_timeout = self.tuning.election_timeout.unwrap_or(DEFAULT_ELECTION_TIMEOUT);
@@ -312,8 +258,6 @@ impl NodeCommand {
             let folder = self.data.display();
             return Err(Refused(format!("the snapshot in {folder} was written by a different release: run that one")));
         };
-
-        self.check_founders(storage.files.identity.founders, replica.first_members())?;
         Ok((storage, replica))
     }
 
@@ -321,34 +265,19 @@ impl NodeCommand {
     async fn serve(&self) -> Result<(), Refused> {
         let id = self.id;
         let secret = self.secret.read()?;
-        let mut identity = self.identity();
         let Some(own) = self.peers.get(&id) else {
             return Err(Refused(format!("--peers does not include this node: add {id}=HOST:PORT")));
         };
-        let is_new = folder::is_new(&self.data);
-        if is_new {
-            self.check_level()?;
-        }
-        if is_new && !self.join {
-            self.check_founding(identity.founders)?;
-        }
         let address = self.listen_address(own, &secret)?;
-        if is_new && self.join {
-            identity.cluster = joined_cluster::full_name(&identity, &self.peers, &secret).await?;
-        }
+        self.check_directory_exists()?;
 
         let signal = net::signal().map_err(failed)?;
-        // By default, reaching the file size limit kills the process without a message. With a handler installed, the
-        // write fails instead. Tokio keeps the handler after the listener is dropped.
-        #[cfg(unix)]
-        drop(tokio::signal::unix::signal(tokio::signal::unix::SignalKind::from_raw(SIGXFSZ)));
-
         let folder = LockedFolder::open(&self.data).map_err(Refused)?;
-        let directory_notice = self.describe_directory(&folder);
+        let directory_notice = format!("{id} uses the data directory {}", folder.absolute.display());
         let address_option = if self.listen.is_some() { "--listen" } else { "--peers" };
         let listener = listen(address, address_option)?;
         let bound = listener.local_addr().map_err(failed)?;
-        let (storage, replica) = self.load(folder, identity)?;
+        let (storage, replica) = self.load(folder)?;
 
         // With port 0 the system chose the port, and peers need to be told the real one.
         let advertised = if own.ends_with(":0") { bound.to_string() } else { own.clone() };

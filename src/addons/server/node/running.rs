@@ -74,7 +74,9 @@ fn write_log(mut storage: Storage, batches: &Receiver<Batch>, flushes: &mpsc::Un
                     batch.append(later);
                 }
                 let began = Instant::now();
-                match storage.store(&batch, began) {
+                let stored = storage.store(&batch, began);
+                storage.notices.drain(..).for_each(log::notice);
+                match stored {
                     Ok(receipts) => drop(flushes.send(Flushed { receipts, took: began.elapsed() })),
                     Err(why) => return why,
                 }

@@ -9,7 +9,7 @@ use serde_json::json;
 use super::inputs::{self, Salvage};
 use crate::addons::server::machine::{ID_KEY, Machine, Unreadable};
 use crate::addons::server::node::disable_huge_pages;
-use crate::addons::server::storage::Contents;
+use crate::addons::server::storage::{Contents, discarded_logs};
 use crate::host::output;
 use crate::sim::Refused;
 use crate::types::LogIndex;
@@ -27,7 +27,7 @@ Examples:
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub(crate) struct Dump {
-    /// Data directory of a stopped node
+    /// Data directory of a stopped node, or a file `discarded-N.wal` in any data directory
     #[arg(value_name = "DIR")]
     directory: PathBuf,
     #[command(flatten)]
@@ -53,10 +53,12 @@ impl Dump {
         {
             return Err(inputs::unusable(damage));
         }
+        let commit = contents.committed().last;
+        let discarded = discarded_logs(&folder).map_err(|error| inputs::unusable(&error))?;
         let Contents { owner, disk, warning, damage, .. } = contents;
         self.salvage.check(&name, damage.as_ref())?;
 
-        let included = describe_entries(disk.log().base().index, disk.log().last_index());
+        let included = describe_entries(disk.log().base().index, commit, disk.log().last_index());
         let machine = Machine::after_all_entries(disk).map_err(|Unreadable| inputs::unreadable_snapshot(&name))?;
         if let Some(warning) = warning {
             output::report(format_args!("warning: {warning}"));
@@ -65,19 +67,22 @@ impl Dump {
             output::report(format_args!("warning: {damage}, so only the intact part of {name} is used"));
         }
         eprintln!("{name} belongs to {} of the cluster `{}`. {included}", owner.node, owner.cluster);
+        if let Some(notice) = inputs::describe_discarded(&name, &discarded) {
+            eprintln!("{notice}");
+        }
         print_store(&machine);
         Ok(ExitCode::SUCCESS)
     }
 }
 
-/// `base` is the last entry of the snapshot, and `last` that of the log.
-fn describe_entries(base: LogIndex, last: LogIndex) -> String {
+/// `base` is the last entry of the snapshot, `commit` the last one known to be committed, and `last` that of the log.
+fn describe_entries(base: LogIndex, commit: LogIndex, last: LogIndex) -> String {
     let snapshot = format!("its snapshot, up to entry {base}");
-    let entries = if base.next() == last {
-        format!("entry {last} of its log, which may not have been committed")
-    } else {
-        format!("entries {} to {last} of its log, of which the last ones may not have been committed", base.next())
-    };
+    let range =
+        if base.next() == last { format!("entry {last}") } else { format!("entries {} to {last}", base.next()) };
+    let doubt =
+        if commit < last { format!(". Entries after {commit} may not have been committed") } else { String::new() };
+    let entries = format!("{range} of its log{doubt}");
     match (base > LogIndex::ZERO, last > base) {
         (true, true) => format!("This dump includes {snapshot}, and {entries}."),
         (true, false) => format!("This dump includes {snapshot}. Its log has no later entries."),

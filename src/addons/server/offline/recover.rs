@@ -7,25 +7,25 @@ use std::sync::Arc;
 use clap::Args;
 
 use super::inputs::{self, Salvage};
-use super::output::Output;
+use super::output::{Output, random_cluster_id};
 use super::report;
 use crate::addons::server::files::ReadError;
-use crate::addons::server::identity::ClusterId;
 use crate::addons::server::node::access::{self, Addresses};
 use crate::addons::server::node::disable_huge_pages;
-use crate::addons::server::recovery::{Recovery, RecoveryError, Survivor, choose_source};
+use crate::addons::server::recovery::{Recovery, RecoveryError, Survivor, Turnout, choose_source};
 use crate::host::{output, program};
 use crate::sim::Refused;
 use crate::types::NodeSet;
 
 const EXAMPLES: &str = "\
 The new cluster gets the log that is most up to date, and a new ID that separates it from the old
-cluster. The directories are only read.
+cluster. The directories are only read. If acknowledged writes may be missing from that log, the
+command prints its report and creates nothing, unless you pass --accept-data-loss.
 
 Examples:
   raft-playground recover d1 d3 --out new \\
     --peers n1=127.0.0.1:8101,n2=127.0.0.1:8102,n3=127.0.0.1:8103
-  raft-playground recover backup --out staging --peers n1=127.0.0.1:9101";
+  raft-playground recover backup --accept-data-loss --out staging --peers n1=127.0.0.1:9101";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -39,6 +39,9 @@ pub(crate) struct Recover {
     /// Names and addresses of the new cluster's nodes
     #[arg(long, value_name = "n1=HOST:PORT,…", value_parser = access::parse_addresses)]
     peers: Addresses,
+    /// Go on with too few directories, or although the chosen log lacks writes of another
+    #[arg(long)]
+    accept_data_loss: bool,
     #[command(flatten)]
     salvage: Salvage,
 }
@@ -54,18 +57,23 @@ impl Recover {
         let source = choose_source(&survivors)?;
         let recovery = Recovery::load(source)?;
         report::print_choice(source, recovery.keys());
-        report::print_condition(source, &survivors);
-        print_left_out(&recovery, source, &survivors)?;
+        let turnout = Turnout::count(source, &survivors);
+        report::print_condition(source, &survivors, turnout);
+        let with_other_writes = compare_others(&recovery, source, &survivors)?;
+        if !self.accept_data_loss {
+            check_nothing_is_lost(source, turnout, &with_other_writes)?;
+        }
         // A cluster must not come into being without its operator seeing what it lacks.
         if output::is_stdout_lost() {
             return Err(Refused("the report could not be printed, so no cluster was created".into()));
         }
 
-        let id = getrandom::u64().map_err(|error| Refused(format!("cannot choose a cluster ID: {error}")))?;
         let nodes: NodeSet = self.peers.keys().copied().collect();
-        let cluster = recovery.into_cluster(ClusterId(id), nodes);
-        output.write(&cluster, nodes)?;
-        report::print_start_commands(&cluster.name, &output, &self.peers);
+        let cluster = recovery.into_cluster(random_cluster_id()?, nodes);
+        output.write(&cluster.name, nodes, |node, folder| cluster.write(node, folder))?;
+        println!();
+        output.print_start_commands(&cluster.name, &self.peers);
+        println!("Directories don't store a secret or other options, so add any that the old nodes had.");
         Ok(ExitCode::SUCCESS)
     }
 
@@ -96,7 +104,8 @@ impl Recover {
         for (path, folder) in directories.iter().zip(folders) {
             let name = path.display().to_string();
             match Survivor::read(name.clone(), Arc::new(folder)) {
-                Ok(survivor) => {
+                Ok(mut survivor) => {
+                    survivor.is_discarded = inputs::discarded_log(path).is_some();
                     self.salvage.check(&name, survivor.damage.as_ref())?;
                     survivors.push(survivor);
                 }
@@ -112,23 +121,58 @@ impl Recover {
     }
 }
 
-fn print_left_out(recovery: &Recovery, source: &Survivor, survivors: &[Survivor]) -> Result<(), Refused> {
+/// Prints what the other directories have that `source` lacks. Returns those in which that may include writes.
+fn compare_others<'a>(
+    recovery: &Recovery,
+    source: &Survivor,
+    survivors: &'a [Survivor],
+) -> Result<Vec<&'a str>, Refused> {
     let mut is_all_kept = true;
-    let mut may_have_forked = false;
+    let mut with_other_writes = Vec::new();
     for other in survivors.iter().filter(|other| !std::ptr::eq(*other, source)) {
         let left_out = recovery.left_out_from(other)?;
         is_all_kept &= left_out.is_empty();
-        may_have_forked |= left_out.suggests_fork();
+        if left_out.may_have_writes() {
+            with_other_writes.push(other.name.as_str());
+        }
         report::print_left_out(&left_out, other, source);
     }
     if is_all_kept && survivors.len() > 1 {
         println!();
         println!("The chosen log has every entry that could be read in the other directories.");
     }
-    if may_have_forked {
+    if !with_other_writes.is_empty() {
         report::print_alternative();
     }
-    Ok(())
+    Ok(with_other_writes)
+}
+
+fn check_nothing_is_lost(
+    source: &Survivor,
+    turnout: Option<Turnout>,
+    with_other_writes: &[&str],
+) -> Result<(), Refused> {
+    let source = &source.name;
+    let mut reasons = Vec::new();
+    match turnout {
+        Some(turnout) if turnout.is_enough() => {}
+        Some(Turnout { voters, found }) => {
+            let missing = voters.minus(found);
+            reasons.push(format!("of the voters {voters}, the latest intact directories of {missing} are missing"));
+        }
+        None => reasons.push(format!("{source} does not show who the voters were")),
+    }
+    if !with_other_writes.is_empty() {
+        reasons.push(format!("{source} may lack writes that are in {}", with_other_writes.join(" and ")));
+    }
+    if reasons.is_empty() {
+        return Ok(());
+    }
+    Err(Refused(format!(
+        "no cluster was created, because acknowledged writes could be lost: {}. Read the report, and name other \
+         directories or pass --accept-data-loss",
+        reasons.join(", and ")
+    )))
 }
 
 impl From<RecoveryError> for Refused {

@@ -1,14 +1,9 @@
 //! What `recover` prints. It states what it has found, and promises only what follows from that.
 
-use std::net::SocketAddr;
-
-use super::output::Output;
+use super::inputs::describe_discarded;
 use crate::addons::server::identity::chosen_name;
-use crate::addons::server::node::access::{self, Addresses};
-use crate::addons::server::recovery::{Compacted, LeftOut, NumberedEntry, Survivor, describe_entry};
-use crate::host::output::{quoted, quoted_path};
+use crate::addons::server::recovery::{Compacted, LeftOut, Survivor, Turnout, describe_entry};
 use crate::host::program;
-use crate::types::NodeSet;
 
 const COLUMNS: [&str; 7] = ["Directory", "Node", "Cluster", "ID", "Last entry", "Its term", "Members"];
 
@@ -31,7 +26,7 @@ pub(super) fn print_survivors(survivors: &[Survivor]) {
     }
     print_table(&rows);
 
-    for Survivor { name, last, stop_reason, warning, damage, has_store, .. } in survivors {
+    for Survivor { name, last, stop_reason, warning, damage, has_store, discarded_logs, .. } in survivors {
         if let Some(reason) = stop_reason {
             println!("The node in {name} had stopped itself: {reason}.");
         }
@@ -45,6 +40,9 @@ pub(super) fn print_survivors(survivors: &[Survivor]) {
             }
             Some(damage) => println!("Warning: {damage}, so the log of {name} can only be compared with the others."),
             None => {}
+        }
+        if let Some(notice) = describe_discarded(name, discarded_logs) {
+            println!("{notice}");
         }
     }
 }
@@ -66,7 +64,7 @@ pub(super) fn print_choice(source: &Survivor, keys: usize) {
 
 pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Survivor) {
     let has_store = other.has_store;
-    let is_intact = other.damage.is_none();
+    let commit = other.commit;
     let other = &other.name;
     let source = &source.name;
     let comparison = format!("compare the output of `{} dump` for {other} and {source}", program());
@@ -88,45 +86,41 @@ pub(super) fn print_left_out(left_out: &LeftOut, other: &Survivor, source: &Surv
         Compacted::NotComparable { up_to } => {
             println!();
             println!("The entries of {other} up to {up_to} can't be compared, because {source} has compacted them.");
-            if is_intact {
-                println!("That is normal if the node was behind. If the cluster may have forked, {comparison}.");
+            if has_store {
+                println!("To see whether its node was only behind, {comparison}.");
             }
         }
     }
-    if !left_out.doubtful_writes.is_empty() {
-        println!("These writes among them are left out, have failed, or were replaced by later ones:");
-        print_entries(&left_out.doubtful_writes);
-    }
-    if !left_out.entries.is_empty() {
+
+    let (committed, uncertain) = left_out.entries.split_at(left_out.entries.partition_point(|(at, _)| *at <= commit));
+    let lists = [
+        (committed, "They were committed, which points to a fork"),
+        (uncertain, "Each may have succeeded, failed, or never been committed"),
+    ];
+    for (entries, meaning) in lists.into_iter().filter(|(entries, _)| !entries.is_empty()) {
         println!();
-        println!("These entries of {other} are left out. Each may have succeeded, failed, or never been committed:");
-        print_entries(&left_out.entries);
+        println!("These entries of {other} are left out. {meaning}:");
+        for entry in entries {
+            println!("  {}", describe_entry(entry));
+        }
     }
 }
 
 /// After a fork, the log with the later term can be the one with the older data.
 pub(super) fn print_alternative() {
     println!();
-    println!("If the cluster has forked, the chosen log may be the wrong side. To keep the other side, don't start");
-    println!("this cluster, and run `recover` again with only the directories of that side.");
+    println!("If the cluster has forked, the chosen log may be the wrong side. To keep the other side, run");
+    println!("`recover` with only the directories of that side.");
 }
 
-fn print_entries(entries: &[NumberedEntry]) {
-    for entry in entries {
-        println!("  {}", describe_entry(entry));
-    }
-}
-
-pub(super) fn print_condition(source: &Survivor, survivors: &[Survivor]) {
+pub(super) fn print_condition(source: &Survivor, survivors: &[Survivor], turnout: Option<Turnout>) {
     println!();
     println!("No acknowledged write is missing if these are the latest directories of at least half of the");
     println!("final voters, and the cluster has not forked. `recover` can't check that, because a backup or a");
     println!("replaced disk looks like a survivor. During a membership change, the voters before it and after it");
     println!("both count as final.");
 
-    let Some(members) = source.members() else { return };
-    let voters = members.voters;
-    let mut found = NodeSet::EMPTY;
+    let Some(turnout @ Turnout { voters, found }) = turnout else { return };
     for survivor in survivors.iter().filter(|survivor| voters.contains(survivor.owner.node)) {
         let name = &survivor.name;
         let node = survivor.owner.node;
@@ -134,37 +128,10 @@ pub(super) fn print_condition(source: &Survivor, survivors: &[Survivor]) {
             println!(
                 "{name} ends before {node} last joined, so it is probably from a replaced disk, and doesn't count."
             );
-        } else if survivor.damage.is_none() {
-            found.insert(node);
         }
     }
     println!("The last voters in {} are {voters}. Of these, an intact directory was given for: {found}.", source.name);
-    if 2 * found.len() < voters.len() {
+    if !turnout.is_enough() {
         println!("Warning: that is fewer than half, so acknowledged writes may be missing.");
     }
-}
-
-fn is_loopback(address: &str) -> bool {
-    address.starts_with("localhost:") || address.parse().is_ok_and(|address: SocketAddr| address.ip().is_loopback())
-}
-
-pub(super) fn print_start_commands(cluster: &str, output: &Output, peers: &Addresses) {
-    let program = program();
-    let list = quoted(access::format_addresses(peers));
-    println!();
-    println!("Created the cluster `{cluster}`. Start its nodes with:");
-    for id in peers.keys() {
-        let data = quoted_path(output.directory_of(*id));
-        println!("  {program} node --id {id} --data {data} --cluster {} --peers {list}", quoted(cluster));
-    }
-
-    let count = peers.len();
-    let has_no_gaps = peers.keys().last().is_some_and(|last| usize::from(last.0) == count);
-    if !peers.values().all(|address| is_loopback(address)) {
-        println!("Move each directory to its machine first, and add --secret-file or set RAFT_PLAYGROUND_SECRET.");
-    } else if has_no_gaps {
-        println!("Or start all of them on this machine, at the ports that `cluster` chooses:");
-        println!("  {program} cluster --nodes {count} --data {}", quoted_path(&output.path));
-    }
-    println!("Directories don't store a secret or other options, so add any that the old nodes had.");
 }

@@ -6,22 +6,24 @@
 use serde_json::json;
 
 use crate::addons::server::identity::ClusterId;
-use crate::addons::server::machine::Machine;
+use crate::addons::server::is_client_write;
+use crate::addons::server::lineage::Lineage;
 use crate::kv::{Command, Request};
-use crate::raft::{Base, Content, Entry, Log};
+use crate::raft::{Base, Content, Disk, Entry, Log};
 use crate::types::LogIndex;
 
 /// Enough of the chosen log to recognize its entries, in a fraction of its memory.
 pub(super) struct Outline {
     base: Base,
     entries: Vec<Signature>,
+    lineage: Lineage,
 }
 
 /// Identifies an entry, along with all entries before it.
 #[derive(Clone, Copy, PartialEq)]
 struct Signature {
     digest: Option<u64>,
-    /// The digest doesn't cover this flag.
+    /// The digest doesn't cover this flag. Only leaders of release 0.1.7 or earlier can differ in nothing else.
     overwrites: bool,
 }
 
@@ -33,9 +35,10 @@ impl Signature {
 }
 
 impl Outline {
-    pub(super) fn of(log: &Log) -> Outline {
+    pub(super) fn of(disk: &Disk) -> Outline {
+        let log = disk.log();
         let entries = log.numbered_entries().map(|(index, entry)| Signature::of(log, index, entry)).collect();
-        Outline { base: log.base(), entries }
+        Outline { base: log.base(), entries, lineage: Lineage::of_disk(disk) }
     }
 
     /// Returns `None` if the entry is compacted or past the end.
@@ -44,19 +47,35 @@ impl Outline {
         self.entries.get(usize::try_from(position).ok()?).copied()
     }
 
-    fn digest_at(&self, index: LogIndex) -> Option<u64> {
-        if index == self.base.index { Some(self.base.digest) } else { self.signature_at(index)?.digest }
+    /// Whether the chosen log begins like `log` up to `index`. Returns `None` if that can't be told.
+    fn has_prefix(&self, log: &Log, lineage: &Lineage, index: LogIndex) -> Option<bool> {
+        if index > self.base.index {
+            let chosen = self.signature_at(index);
+            return Some(match log.get(index) {
+                Some(entry) => chosen == Some(Signature::of(log, index, entry)),
+                None => chosen.is_some_and(|chosen| chosen.digest == log.digest_at(index)),
+            });
+        }
+        // A digest covers all earlier entries.
+        if index == LogIndex::ZERO || log.digest_at(self.base.index) == Some(self.base.digest) {
+            return Some(true);
+        }
+        // Terms never decrease along a log, so the snapshot has no entry of a later term than its last one.
+        if index == self.base.index || log.term_at(index) > Some(self.base.term) {
+            return Some(false);
+        }
+        lineage.agrees_with(&self.lineage, index)
     }
 }
 
 /// What is known about the entries of a log that its own snapshot or the chosen one has replaced.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(in crate::addons::server) enum Compacted {
-    /// The chosen log has all of them.
+    /// The chosen log has all of their writes, except those in [`LeftOut::entries`].
     Kept,
     /// The chosen log lacks some entries of this log's snapshot, which were committed.
     Forked { up_to: LogIndex },
-    /// The chosen snapshot reaches further than the part in which the two logs could be shown to agree.
+    /// The chosen snapshot has replaced some of them, and the lineages of the two logs don't cover those.
     NotComparable { up_to: LogIndex },
 }
 
@@ -66,56 +85,42 @@ pub(in crate::addons::server) struct LeftOut {
     /// The entries that the chosen log is known to lack.
     pub entries: Vec<NumberedEntry>,
     pub compacted: Compacted,
-    /// The writes that can't be compared and of which the new store shows no sign. A later write may explain that.
-    pub doubtful_writes: Vec<NumberedEntry>,
 }
 
 impl LeftOut {
-    /// Compares `log` with the `chosen` one, whose entries have produced `machine`.
-    pub(super) fn find(log: &Log, chosen: &Outline, machine: &Machine) -> LeftOut {
-        let compacted = compare_compacted(log, chosen);
-        let mut left_out = LeftOut { entries: Vec::new(), compacted, doubtful_writes: Vec::new() };
+    /// Compares `log`, which has this `lineage`, with the `chosen` one.
+    pub(super) fn find(log: &Log, lineage: &Lineage, chosen: &Outline) -> LeftOut {
+        let base = log.base().index;
+        let mut compacted = match chosen.has_prefix(log, lineage, base) {
+            Some(true) => Compacted::Kept,
+            Some(false) => Compacted::Forked { up_to: base },
+            None => Compacted::NotComparable { up_to: base },
+        };
+        let is_forked = matches!(compacted, Compacted::Forked { .. });
+        let mut entries = Vec::new();
         for (index, entry) in log.numbered_entries() {
-            // Terms never decrease along a log, so the snapshot has no entry of a later term than its last one.
-            let may_be_in_snapshot = index <= chosen.base.index && entry.term <= chosen.base.term;
-            if !may_be_in_snapshot {
-                if chosen.signature_at(index) != Some(Signature::of(log, index, entry)) {
-                    left_out.entries.push((index, entry.clone()));
+            match chosen.has_prefix(log, lineage, index) {
+                // That settles any doubt about earlier entries, too.
+                Some(true) => compacted = Compacted::Kept,
+                None if !is_forked => {
+                    if is_client_write(entry) {
+                        compacted = Compacted::NotComparable { up_to: index };
+                    }
                 }
-            } else if compacted != Compacted::Kept && is_unreflected_write(entry, machine) {
-                left_out.doubtful_writes.push((index, entry.clone()));
+                Some(false) | None => entries.push((index, entry.clone())),
             }
         }
-        left_out
+        LeftOut { entries, compacted }
     }
 
     pub(in crate::addons::server) fn is_empty(&self) -> bool {
         self.entries.is_empty() && self.compacted == Compacted::Kept
     }
 
-    /// Whether the log shows something that the chosen one lacks, rather than merely being too old to compare.
-    pub(in crate::addons::server) fn suggests_fork(&self) -> bool {
-        let has_other_snapshot = matches!(self.compacted, Compacted::Forked { .. });
-        has_other_snapshot || !self.entries.is_empty() || !self.doubtful_writes.is_empty()
+    /// Whether what is left out may include a write that a client was told about.
+    pub(in crate::addons::server) fn may_have_writes(&self) -> bool {
+        self.compacted != Compacted::Kept || self.entries.iter().any(|(_, entry)| is_client_write(entry))
     }
-}
-
-/// A digest covers all earlier entries, so the later of the two snapshots is the only point that needs comparing.
-fn compare_compacted(log: &Log, chosen: &Outline) -> Compacted {
-    let own_base = log.base().index;
-    let later_base = own_base.max(chosen.base.index);
-    let is_empty = log.last_index() == LogIndex::ZERO;
-    if is_empty || log.digest_at(later_base) == chosen.digest_at(later_base) {
-        Compacted::Kept
-    } else if own_base == later_base {
-        Compacted::Forked { up_to: own_base }
-    } else {
-        Compacted::NotComparable { up_to: later_base.min(log.last_index()) }
-    }
-}
-
-fn is_unreflected_write(entry: &Entry, machine: &Machine) -> bool {
-    entry.request().is_some_and(|request| request.origin.is_some() && !machine.reflects(request))
 }
 
 /// One line of the report.

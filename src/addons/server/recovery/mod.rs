@@ -1,8 +1,8 @@
 //! Founds a new cluster from the directories of stopped nodes.
 //!
 //! If the directories include one from every majority of the voters, the most up-to-date log among them has every
-//! committed entry (paper, §5.4.1). A node doesn't store its commit index, so the whole log counts, as it would if
-//! that node won an election. Its entries are applied, and each new node gets the result as a snapshot with the new
+//! committed entry (paper, §5.4.1). A node learns of a commit only afterward, so the whole log counts, as it would
+//! if that node won an election. Its entries are applied, and each new node gets the result as a snapshot with the new
 //! members. No election is involved, so it doesn't matter whether the log is a voter's.
 //!
 //! The new cluster has its own ID and name, which keep it apart from the old one (see `identity.rs`).
@@ -12,14 +12,14 @@
 //!
 //! | file | content |
 //! | --- | --- |
-//! | `survivor.rs` | the summary of one directory, and which directory to use |
+//! | `survivor.rs` | the summary of one directory, which directory to use, and whether there are enough |
 //! | `left_out.rs` | what another log has that the chosen one lacks |
 
 mod left_out;
 mod survivor;
 
-pub(super) use left_out::{Compacted, LeftOut, NumberedEntry, describe_entry};
-pub(super) use survivor::{Survivor, choose_source};
+pub(super) use left_out::{Compacted, LeftOut, describe_entry};
+pub(super) use survivor::{Survivor, Turnout, choose_source};
 
 use std::io;
 use std::sync::Arc;
@@ -67,7 +67,7 @@ impl Recovery {
     pub(super) fn load(source: &Survivor) -> Result<Recovery, RecoveryError> {
         let disk = Contents::of_stopped_node(&*source.folder)?.disk;
         source.check_unchanged(disk.log())?;
-        let outline = Outline::of(disk.log());
+        let outline = Outline::of(&disk);
         let machine = Machine::after_all_entries(disk)
             .map_err(|Unreadable| RecoveryError::UnreadableSnapshot { directory: source.name.clone() })?;
         Ok(Recovery { former_name: source.owner.cluster.clone(), machine, last: source.last, outline })
@@ -81,7 +81,7 @@ impl Recovery {
     pub(super) fn left_out_from(&self, other: &Survivor) -> Result<LeftOut, RecoveryError> {
         let log = storage::read_entries(&*other.folder, other.base)?;
         other.check_unchanged(&log)?;
-        Ok(LeftOut::find(&log, &self.outline, &self.machine))
+        Ok(LeftOut::find(&log, &other.lineage, &self.outline))
     }
 
     /// Founds a cluster of these voters. `id` must be random.
@@ -108,6 +108,6 @@ impl NewCluster {
         // and it starts with or without `--join`.
         let owner = Identity { node, cluster: self.name.clone(), founders: 0 };
         let facts = Facts { cluster_id: Some(self.id), ..Facts::default() };
-        storage::write_directory(folder, owner, facts, self.last, self.members, &self.machine)
+        storage::create_with_snapshot(folder, owner, facts, self.last, self.members, &self.machine)
     }
 }

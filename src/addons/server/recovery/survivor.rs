@@ -6,10 +6,11 @@ use std::sync::Arc;
 use super::RecoveryError;
 use crate::addons::server::files::{Folder, ReadError};
 use crate::addons::server::identity::{ClusterId, Identity};
+use crate::addons::server::lineage::Lineage;
 use crate::addons::server::machine::{ID_KEY, Machine, Unreadable};
-use crate::addons::server::storage::{Contents, stop_reason};
+use crate::addons::server::storage::{Contents, discarded_logs, stop_reason};
 use crate::raft::{Base, Disk, Log, Members};
-use crate::types::{LogIndex, Term};
+use crate::types::{LogIndex, NodeSet, Term};
 
 /// A directory that a cluster has left behind. It may just as well be a backup: nothing in it can tell.
 pub(in crate::addons::server) struct Survivor {
@@ -25,6 +26,9 @@ pub(in crate::addons::server) struct Survivor {
     pub base: Base,
     /// The last entry of the log.
     pub last: Base,
+    /// The last entry that the node knew to be committed.
+    pub commit: LogIndex,
+    pub(super) lineage: Lineage,
     /// The members that the directory knows of, each with the index from which they apply, oldest first.
     memberships: Vec<(LogIndex, Members)>,
     pub stop_reason: Option<String>,
@@ -34,12 +38,17 @@ pub(in crate::addons::server) struct Survivor {
     pub damage: Option<ReadError>,
     /// False if the snapshot is lost. The entries after it can then be reported, but not recovered.
     pub has_store: bool,
+    /// The names of the logs that the node has discarded and kept.
+    pub discarded_logs: Vec<String>,
+    /// Whether this is itself such a log, and therefore not the latest state of its node.
+    pub is_discarded: bool,
 }
 
 impl Survivor {
     pub(in crate::addons::server) fn read(name: String, folder: Arc<dyn Folder>) -> Result<Survivor, RecoveryError> {
         let contents = Contents::of_stopped_node(&*folder)?;
         let has_store = contents.has_store();
+        let commit = contents.committed().last;
         let Contents { owner, disk, facts, warning, damage, .. } = contents;
         let Ok(id_in_snapshot) = id_in_snapshot(&disk) else {
             return Err(RecoveryError::UnreadableSnapshot { directory: name });
@@ -52,8 +61,12 @@ impl Survivor {
             id_in_log: id_in_snapshot.or_else(|| first_proposed_id(log)),
             base: log.base(),
             last: last_entry(log),
+            commit,
+            lineage: Lineage::of_disk(&disk),
             memberships: if has_store { memberships(&disk, owner.founders) } else { Vec::new() },
-            stop_reason: stop_reason(&*folder),
+            stop_reason: stop_reason(&*folder)?,
+            discarded_logs: discarded_logs(&*folder)?,
+            is_discarded: false,
             folder,
             owner,
             warning,
@@ -72,6 +85,14 @@ impl Survivor {
     pub(in crate::addons::server) fn ends_before_joining(&self, source: &Survivor) -> bool {
         let mut later_memberships = source.memberships.iter().filter(|(index, _)| *index > self.last.index);
         later_memberships.any(|(_, members)| !members.all().contains(self.owner.node))
+    }
+
+    /// The sets of voters among which the last entries may have been committed. There are two if the node didn't know
+    /// its last membership change to be committed.
+    fn final_voters(&self) -> Vec<NodeSet> {
+        let is_changing = self.memberships.last().is_some_and(|(index, _)| *index > self.commit);
+        let latest = self.memberships.iter().rev().take(if is_changing { 2 } else { 1 });
+        latest.flat_map(|(_, members)| members.quorums()).collect()
     }
 
     /// The order of these pairs is Raft's "at least as up-to-date" (paper, §5.4.1).
@@ -125,6 +146,31 @@ pub(in crate::addons::server) fn choose_source(survivors: &[Survivor]) -> Result
     let candidates = survivors.iter().filter(|survivor| survivor.has_store && survivor.has_entries());
     // Of equal elements, `max_by_key` returns the last.
     candidates.rev().max_by_key(|survivor| survivor.position()).ok_or(RecoveryError::NoEntries)
+}
+
+/// For which voters there is a directory that may be their latest.
+#[derive(Clone, Copy)]
+pub(in crate::addons::server) struct Turnout {
+    pub voters: NodeSet,
+    pub found: NodeSet,
+}
+
+impl Turnout {
+    /// Counts the `survivors` among the final voters in `source`. During a membership change, returns the worse of the
+    /// two counts. Returns `None` if that log names no members.
+    pub(in crate::addons::server) fn count(source: &Survivor, survivors: &[Survivor]) -> Option<Turnout> {
+        let may_be_latest = |survivor: &&Survivor| {
+            survivor.damage.is_none() && !survivor.is_discarded && !survivor.ends_before_joining(source)
+        };
+        let nodes: NodeSet = survivors.iter().filter(may_be_latest).map(|survivor| survivor.owner.node).collect();
+        let turnouts = source.final_voters().into_iter().map(|voters| Turnout { voters, found: voters.and(nodes) });
+        turnouts.min_by_key(|turnout| turnout.is_enough())
+    }
+
+    /// Whether every majority of the voters includes one that was found.
+    pub(in crate::addons::server) fn is_enough(self) -> bool {
+        2 * self.found.len() >= self.voters.len()
+    }
 }
 
 fn last_entry(log: &Log) -> Base {

@@ -75,14 +75,6 @@ impl Replica {
         }
     }
 
-    /// Records the first membership change that a founder sees, before a snapshot can hide it.
-    pub(super) fn remember_membership_change(&mut self) {
-        let is_founder = self.core.config.nodes > 0;
-        if is_founder && !self.facts.has_seen_membership_change && self.core.shows_membership_change() {
-            self.learn(Facts { has_seen_membership_change: true, ..self.facts });
-        }
-    }
-
     /// Adopts new facts, and has them stored with the next batch.
     fn learn(&mut self, facts: Facts) {
         self.facts = facts;
@@ -116,7 +108,7 @@ impl Replica {
         if let Some(join_point_requests) = &self.join_point_requests {
             if let Some(join_point) = join_point_requests.join_point_in(message) {
                 self.join_point_requests = None;
-                self.learn(Facts { join_point: Some(join_point), cluster_id, ..self.facts });
+                self.learn(Facts { join_point: Some(join_point), cluster_id: self.facts.cluster_id.or(cluster_id) });
             }
             return false;
         }

@@ -3,12 +3,15 @@
 
 use super::Replica;
 use crate::addons::server::digests::{self, Follower};
+use crate::addons::server::lineage::Lineage;
+use crate::addons::server::machine::Machine;
 use crate::addons::server::remedies::{RECOVER_CLUSTER, advise};
 use crate::addons::server::wire::{Extension, Frame, Prefix};
+use crate::raft::InstallSnapshot;
 use crate::types::{LogIndex, NodeId, Term};
 
-const CAUSE: &str = "A node was probably started from an old copy of its data directory, or from an empty one, and \
-                     either log may be the wrong one";
+const CAUSE: &str = "A node was probably started from an old copy of its data directory, and either log may be the \
+                     wrong one";
 
 impl Replica {
     /// Returns false if the sender's log differs from this node's, in which case the frame must be dropped.
@@ -18,14 +21,28 @@ impl Replica {
             // Two leaders that differ tell each other, and neither would ever stop if it dropped that frame, too.
             return matches!(frame, Frame::LogDiffers(..));
         }
-        // The ID's entry keeps nodes with empty folders from overwriting the last copy of a cluster's log.
-        let committed = self.core.commit().max(self.id_index.unwrap_or_default());
-        let follower = Follower { term: self.core.term(), log: self.core.log(), committed };
+        let follower = Follower { term: self.core.term(), log: self.core.log(), committed: self.core.commit() };
         if let Some(index) = follower.difference_from_leader(frame, extension) {
             self.stop_for_difference(from, index);
             return false;
         }
         true
+    }
+
+    /// Returns false if this part would complete a snapshot that the node must not install: one that the state machine
+    /// can't load, or that lacks entries which this node has committed.
+    pub(super) fn may_take_part(&mut self, leader: NodeId, part: &InstallSnapshot) -> bool {
+        let lineage_if_readable = |data: &[u8]| Machine::is_readable(data).then(|| Lineage::in_snapshot(data));
+        let Some(inspected) = self.core.inspect_snapshot(part, lineage_if_readable) else { return true };
+        let Some(theirs) = inspected else { return false };
+
+        let commit = self.core.commit();
+        let own = Lineage::up_to(commit, self.core.snapshot(), self.core.log());
+        let has_forked = own.agrees_with(&theirs, commit) == Some(false);
+        if has_forked {
+            self.stop_for_difference(leader, commit);
+        }
+        !has_forked
     }
 
     /// Handles [`Frame::LogDiffers`]. It may be late, and meant for a node that this one has replaced.

@@ -44,7 +44,6 @@ impl Replica {
         // Apply first: a confirmed read must see every entry up to its read index.
         self.apply_committed();
         self.learn_cluster_id();
-        self.remember_membership_change();
         for read in confirmed_reads {
             self.answer_read(read);
         }

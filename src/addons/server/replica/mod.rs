@@ -12,13 +12,11 @@
 //! | `admission.rs` | whose frames it takes |
 //! | `comparison.rs` | what it does about a peer whose log differs from its own |
 //! | `effects.rs` | carries out the core's effects, and applies committed entries |
-//! | `founding.rs` | stops a node that would found a second cluster |
 //! | `reports.rs` | what it tells those who ask |
 
 mod admission;
 mod comparison;
 mod effects;
-mod founding;
 mod reports;
 
 pub(crate) use reports::RequestKind;
@@ -34,6 +32,7 @@ use super::digests;
 use super::goals::{GOAL_TIME, Goal};
 use super::identity::Facts;
 use super::joining::JoinPointRequests;
+use super::lineage;
 use super::machine::Machine;
 use super::reads::{Query, Reads};
 use super::settings::Settings;
@@ -42,7 +41,7 @@ use super::status::Status;
 use super::storage::{Batch, Storage};
 use super::transfers::Transfer;
 use super::watch::Watch;
-use super::wire::{Frame, Packet, Trailer};
+use super::wire::{Frame, Packet, Prefix, Trailer};
 use super::writes::Writes;
 use super::{IfExists, JOINING, KEY_BYTES, READS, Reply, VALUE_BYTES, WITH_ID, WITHOUT_ID};
 use crate::kv::{Command, Request};
@@ -111,9 +110,8 @@ pub(crate) struct Replica {
     id: NodeId,
     pub(super) core: Hosted,
     facts: Facts,
-    /// The entry with the cluster ID, if the node started with it in its log. A restart resets the commit index, but
-    /// this entry is still known to be committed.
-    id_index: Option<LogIndex>,
+    /// The commit index that the storage has been given.
+    stored_commit: LogIndex,
     /// Set while this node is joining and doesn't know its join point yet.
     join_point_requests: Option<JoinPointRequests>,
     pub(super) machine: Machine,
@@ -152,7 +150,9 @@ impl Replica {
     pub(crate) fn new(storage: &Storage, settings: Settings, seed: u64, now: Instant) -> Option<Replica> {
         let identity = &storage.files.identity;
         let facts = storage.facts;
-        let core = Hosted::start(identity.node, Config { nodes: identity.founders, ..settings.config }, &storage.disk);
+        let config = Config { nodes: identity.founders, ..settings.config };
+        let stored_commit = storage.committed.last;
+        let core = Hosted::start(identity.node, config, &storage.disk, stored_commit, lineage::leader_noop(seed));
         // A node that has joined with an earlier release has a log, but no join point.
         let is_joining =
             identity.founders == 0 && facts.join_point.is_none() && core.log().last_index() == LogIndex::ZERO;
@@ -163,10 +163,10 @@ impl Replica {
         let mut replica = Replica {
             id: identity.node,
             facts,
-            id_index: facts.cluster_id.and_then(|id| id.index_in(core.log())),
+            stored_commit,
             join_point_requests: is_joining.then(|| JoinPointRequests::new(seed)),
             machine,
-            applied: core.commit(),
+            applied: core.snapshot().map_or(LogIndex::ZERO, |snapshot| snapshot.index),
             applied_term: Term::default(),
             now,
             timers: vec![None; Timer::ALL.len()],
@@ -282,8 +282,7 @@ impl Replica {
             Message::ReadIndex { request: (JOINING, _), .. } if !self.may_send_join_point_to(from) => {
                 self.repeat_members_once();
             }
-            // The core can't decode snapshot data, so it would install a snapshot that the state machine can't load.
-            Message::InstallSnapshot(part) if !self.core.can_take_part(part, Machine::is_readable) => {}
+            Message::InstallSnapshot(part) if !self.may_take_part(from, part) => {}
             // The follower has lost entries that it acknowledged. The core would never resend them, so tell it to stop.
             Message::AppendEntriesReply { term, round, last, .. }
                 if *term == self.core.term() && self.core.has_lost_its_log(from, *round, *last) =>
@@ -300,9 +299,11 @@ impl Replica {
     /// Tells the replica that its oldest writes are durable, which releases the messages that waited for them.
     pub(crate) fn flushed(&mut self, Flushed { receipts, took }: Flushed, now: Instant) {
         self.set_time(now);
+        if receipts.is_empty() {
+            return;
+        }
         // `took` includes any time for which the process was suspended, but the backlog's wait doesn't.
-        let disk_time = if receipts.is_empty() { took } else { took.min(self.backlog.wait(now)) };
-        self.status.syncs.add(disk_time);
+        self.status.syncs.add(took.min(self.backlog.wait(now)));
         self.backlog.flush(receipts.len(), now);
         for receipt in receipts {
             if let Receipt::Snapshot(index) = receipt {
@@ -317,7 +318,7 @@ impl Replica {
     pub(crate) fn snapshot_taken(&mut self, snapshot: TakenSnapshot, now: Instant) {
         self.set_time(now);
         let running = self.heard_within(self.core.config.patience());
-        self.snapshots.finish(&mut self.core, snapshot, running);
+        self.output.warnings.extend(self.snapshots.finish(&mut self.core, snapshot, running));
         self.carry_out(None);
     }
 
@@ -326,11 +327,17 @@ impl Replica {
     pub(crate) fn advance(&mut self, now: Instant) -> (Output, Instant) {
         self.set_time(now);
         self.fire_due_timers();
-        if now >= self.next_review {
+        let is_review_due = now >= self.next_review;
+        if is_review_due {
             self.review();
         }
         self.submit_requests();
         self.announce_commits();
+        // The commit index travels with other writes, and otherwise waits for a review. A batch of its own after every
+        // commit would double the number of batches.
+        if is_review_due || !self.output.batch.is_empty() {
+            self.store_commit();
+        }
         self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
 
         self.status.silent = self.silent_leader();
@@ -341,6 +348,14 @@ impl Replica {
         let timer_deadlines = Timer::ALL.iter().filter_map(|timer| self.deadline(*timer));
         let next_deadline = timer_deadlines.fold(self.next_review, Instant::min);
         (std::mem::take(&mut self.output), next_deadline)
+    }
+
+    fn store_commit(&mut self) {
+        let commit = self.core.commit();
+        if commit > self.stored_commit {
+            self.stored_commit = commit;
+            self.output.batch.committed = Prefix::of(self.core.log(), commit);
+        }
     }
 
     /// Moves the clock. Time in which the process wasn't running doesn't count as waiting for the disk.

@@ -17,11 +17,6 @@ pub(crate) enum RequestKind {
 }
 
 impl Replica {
-    /// The founders, unless this node has seen the members change since.
-    pub(crate) fn first_members(&self) -> Option<NodeSet> {
-        (!self.facts.has_seen_membership_change).then(|| self.core.members().all())
-    }
-
     pub(crate) fn cluster_id(&self) -> Option<ClusterId> {
         self.facts.cluster_id
     }
@@ -36,12 +31,11 @@ impl Replica {
     }
 
     /// Takes what [`Replica::committed`] has returned at the peer `from`. Raft never sees it: it can only change what
-    /// this node says about itself, or stop a node that is about to found a second cluster.
+    /// this node says about itself.
     pub(crate) fn on_members_report(&mut self, from: NodeId, commit: LogIndex, members: NodeSet) {
         // A node that has joined knows no members until its log names some.
         if !members.is_empty() {
             self.status.add_report(MembersReport { from, commit, members });
-            self.check_removed_founders(from, members);
         }
     }
 

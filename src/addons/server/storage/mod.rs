@@ -12,8 +12,10 @@
 //! writes are acknowledged, before a new file replaces an old one, and regularly while the node is idle.
 //!
 //! This file decides what is written when, `new_files.rs` writes whole files and puts them in place, and `reading.rs`
-//! reads the files back. `stopped.rs` keeps a node from starting after it has stopped to protect data.
+//! reads the files back. `stopped.rs` keeps a node from starting after it has stopped to protect data, and
+//! `discarded.rs` keeps the writes that a leader replaces.
 
+mod discarded;
 mod new_files;
 mod reading;
 mod stopped;
@@ -22,12 +24,15 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use super::files::{Fingerprint, Folder, ReadError, Writer, cannot_read};
-use super::identity::{Facts, Identity};
-use super::synced::{self, Mark, Marker};
+use super::identity::Facts;
+use super::synced::{self, Mark, Marker, Synced};
+use super::wire::Prefix;
 use crate::protocol::Durable;
 use crate::raft::{Disk, Receipt, Snapshot, Write};
+use crate::types::NodeId;
+pub(super) use discarded::{discarded_logs, discarded_prefix};
 pub(crate) use new_files::Files;
-pub(super) use new_files::write_directory;
+pub(super) use new_files::{create_with_log, create_with_snapshot};
 pub(super) use reading::{Contents, read_entries};
 pub(super) use stopped::stop_reason;
 
@@ -48,16 +53,19 @@ pub(crate) struct Batch {
     /// Set if the facts have changed. They are stored before the writes, which may rely on them.
     pub facts: Option<Facts>,
     pub writes: Vec<Write>,
+    /// Set if the commit index has risen: the committed part of the log as it is after the writes.
+    pub committed: Option<Prefix>,
 }
 
 impl Batch {
     pub(crate) fn is_empty(&self) -> bool {
-        self.facts.is_none() && self.writes.is_empty()
+        self.facts.is_none() && self.writes.is_empty() && self.committed.is_none()
     }
 
     pub(crate) fn append(&mut self, later: Batch) {
         self.facts = later.facts.or(self.facts);
         self.writes.extend(later.writes);
+        self.committed = later.committed.or(self.committed);
     }
 }
 
@@ -66,6 +74,9 @@ pub(crate) struct Storage {
     /// What the files contain. Its entries share their memory with those of the node.
     pub disk: Disk,
     pub facts: Facts,
+    pub committed: Prefix,
+    /// What the operator hasn't been told yet.
+    pub notices: Vec<String>,
     wal: Writer,
     snapshot_file: Option<Fingerprint>,
     /// Goes up by one whenever the log is rewritten, so that an old copy of the log can be recognized.
@@ -76,14 +87,18 @@ pub(crate) struct Storage {
 }
 
 impl Storage {
-    /// Opens this node's directory, or initializes an empty one. Also returns a warning if it dropped a torn write from
-    /// the end of the log.
-    pub(crate) fn open(folder: Arc<dyn Folder>, identity: Identity) -> Result<(Storage, Option<String>), String> {
+    /// Opens the directory of the node with this `--id` and `--cluster`. Also returns a warning if it dropped a torn
+    /// write from the end of the log.
+    pub(crate) fn open(
+        folder: Arc<dyn Folder>,
+        node: NodeId,
+        cluster: &str,
+    ) -> Result<(Storage, Option<String>), String> {
         let names = folder.names().map_err(|error| cannot_read(&folder.path(DIRECTORY), &error))?;
         stopped::check(&*folder, &names)?;
-        let Contents { owner, disk, facts, generation, snapshot_file, warning, .. } =
-            Contents::for_node(&*folder, identity).map_err(ReadError::for_node)?;
-        let mark = synced::read(&*folder);
+        let contents = Contents::for_node(&*folder, node, cluster).map_err(ReadError::for_node)?;
+        let committed = contents.committed();
+        let Contents { owner, disk, facts, generation, synced, snapshot_file, warning, .. } = contents;
         let files = Files::new(folder, owner);
 
         // Nothing was changed up to here, so a directory that is rejected stays as it was.
@@ -92,9 +107,12 @@ impl Storage {
         }
         // Release 0.1.2 writes logs without a generation, so the mark can be ahead of the log. The new log must be
         // ahead of both, or it could be mistaken for an old copy.
-        let generation = generation.max(mark.generation).wrapping_add(1);
-        let (wal, marker) = files.start_generation(&disk, generation, facts)?;
-        Ok((Storage { files, disk, facts, wal, snapshot_file, generation, marker, is_sealed: true }, warning))
+        let generation = generation.max(synced.mark.generation).wrapping_add(1);
+        let (wal, marker) = files.start_generation(&disk, generation, facts, committed)?;
+        let notices = Vec::new();
+        let storage =
+            Storage { files, disk, facts, committed, notices, wal, snapshot_file, generation, marker, is_sealed: true };
+        Ok((storage, warning))
     }
 
     /// Returns once the batch is durable, with one receipt per write. After an error, the storage must not be used
@@ -105,7 +123,7 @@ impl Storage {
             self.facts = facts;
             self.rewrite_log()?;
         }
-        let receipts = self.write(&batch.writes)?;
+        let receipts = self.write(&batch.writes, batch.committed)?;
         self.marker.sync_if_due(now).map_err(|error| self.files.cannot_write(synced::NAME, &error))?;
         Ok(receipts)
     }
@@ -114,18 +132,23 @@ impl Storage {
     /// write. That costs two fsyncs, so call it when the node is idle.
     pub(crate) fn seal(&mut self) -> Result<(), String> {
         if self.is_sealed {
-            return self.check_files();
+            self.check_files()?;
+        } else {
+            self.append(&[])?;
         }
-        self.append(&[])?;
         self.marker.sync().map_err(|error| self.files.cannot_write(synced::NAME, &error))
     }
 
     /// Applies the writes to `self.disk` and makes them durable. Consecutive writes share one record and one fsync,
     /// unless a snapshot comes between them.
-    fn write(&mut self, writes: &[Write]) -> Result<Vec<Receipt>, String> {
+    fn write(&mut self, writes: &[Write], committed: Option<Prefix>) -> Result<Vec<Receipt>, String> {
         let mut receipts = Vec::with_capacity(writes.len());
         let mut pending = Vec::new();
         for write in writes {
+            if discarded::may_lose_writes(&self.disk, write) {
+                self.check_files()?;
+                self.notices.push(self.files.keep_discarded(&self.disk, self.facts)?);
+            }
             let (Write::Compact { snapshot, .. } | Write::Install { snapshot, .. }) = write else {
                 receipts.push(self.disk.write(write));
                 pending.push(write.clone());
@@ -151,7 +174,12 @@ impl Storage {
             // Freeing the old entries and the old file is slow, and later writes shouldn't wait for it.
             drop(std::thread::Builder::new().spawn(move || drop((old_disk, old_wal))));
         }
-        if !pending.is_empty() {
+
+        // Only the last mark may have the new commit index, because the files lack its entry until then.
+        self.committed = committed.unwrap_or(self.committed);
+        if pending.is_empty() {
+            self.update_mark()?;
+        } else {
             self.append(&pending)?;
         }
         Ok(receipts)
@@ -192,7 +220,8 @@ impl Storage {
     fn update_mark(&mut self) -> Result<(), String> {
         self.check_files()?;
         let mark = Mark { generation: self.generation, length: self.wal.written.length };
-        self.marker.write(mark).map_err(|error| self.files.cannot_write(synced::NAME, &error))
+        let content = Synced { mark, committed: self.committed };
+        self.marker.write(content).map_err(|error| self.files.cannot_write(synced::NAME, &error))
     }
 
     /// Fails if another program has deleted, moved or changed one of the files in use.

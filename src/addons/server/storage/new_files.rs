@@ -8,11 +8,13 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use super::{DIRECTORY, HAS_WAL, PARTIAL, SNAPSHOT, WAL};
 use crate::addons::server::files::{Fingerprint, Folder, Writer, cannot_write};
 use crate::addons::server::identity::{Facts, Identity};
+use crate::addons::server::lineage::Lineage;
 use crate::addons::server::machine::Machine;
-use crate::addons::server::synced::{self, Mark, Marker};
+use crate::addons::server::synced::{self, Mark, Marker, Synced};
+use crate::addons::server::wire::Prefix;
 use crate::protocol::Durable;
-use crate::raft::{Base, Disk, Members, Snapshot, Write};
-use crate::types::LogIndex;
+use crate::raft::{Base, Disk, Entry, Members, Snapshot, Write};
+use crate::types::{LogIndex, Term};
 
 /// A large file is written and synced in parts. Otherwise an fsync of the log could have to wait for all of it.
 const PART_BYTES: usize = 2 << 20;
@@ -21,7 +23,7 @@ fn partial_snapshot(index: LogIndex) -> String {
     format!("{SNAPSHOT}-{index}{PARTIAL}")
 }
 
-fn partial_log() -> String {
+pub(super) fn partial_log() -> String {
     format!("{WAL}{PARTIAL}")
 }
 
@@ -31,10 +33,28 @@ pub(super) fn is_partial(name: &str) -> bool {
     name == partial_log() || digits.parse().is_ok_and(|index| name == partial_snapshot(LogIndex(index)))
 }
 
+/// Durably fills an empty directory for a node that has never run. The log of a node that joins is empty. That of a
+/// founder begins with the cluster ID if `facts` has one, so that snapshots keep the ID, too.
+pub(in crate::addons::server) fn create_with_log(
+    folder: Arc<dyn Folder>,
+    owner: Identity,
+    facts: Facts,
+) -> io::Result<()> {
+    let mut disk = Disk::default();
+    if owner.founders > 0
+        && let Some(id) = facts.cluster_id
+    {
+        let term = Term(1);
+        let entries = [Entry::plain(term, id.proposal())].into();
+        disk.write(&Write::Entries { term: Some(term), after: LogIndex::ZERO, entries });
+    }
+    write_first_log(folder, owner, facts, &disk)
+}
+
 /// Durably fills an empty directory, as if its owner had installed a snapshot of `machine` and then stopped.
 ///
 /// The snapshot is written as it is encoded, because holding all of it would take half as much memory again.
-pub(in crate::addons::server) fn write_directory(
+pub(in crate::addons::server) fn create_with_snapshot(
     folder: Arc<dyn Folder>,
     owner: Identity,
     facts: Facts,
@@ -42,10 +62,11 @@ pub(in crate::addons::server) fn write_directory(
     members: Members,
     machine: &Machine,
 ) -> io::Result<()> {
-    let length: usize = machine.encode_in_parts().map(|part| part.len()).sum();
+    let lineage = Lineage::starting_at(base).encode();
+    let length: usize = machine.encode_in_parts(&lineage).map(|part| part.len()).sum();
     let name = partial_snapshot(base.index);
     let mut writer = Writer::create(&*folder, &name, SNAPSHOT, &(&owner, base, members, length))?;
-    for part in machine.encode_in_parts() {
+    for part in machine.encode_in_parts(&lineage) {
         writer.push_bytes(&part)?;
     }
     writer.file.sync()?;
@@ -56,10 +77,13 @@ pub(in crate::addons::server) fn write_directory(
     let mut disk = Disk::default();
     disk.write(&Write::TermAndVote { term: base.term, vote: None });
     disk.write(&Write::Install { term: None, snapshot: Arc::new(Snapshot::new(base, members, Arc::default())) });
+    write_first_log(folder, owner, facts, &disk)
+}
+
+fn write_first_log(folder: Arc<dyn Folder>, owner: Identity, facts: Facts, disk: &Disk) -> io::Result<()> {
     let first_generation = 1;
-    Files::new(folder.clone(), owner).prepare_log(&disk, first_generation, facts)?;
+    Files::new(folder.clone(), owner).prepare_log(disk, first_generation, facts)?;
     folder.rename(&partial_log(), WAL)?;
-    folder.create(HAS_WAL)?;
     folder.sync()
 }
 
@@ -120,10 +144,14 @@ impl Files {
         Ok(())
     }
 
-    /// Removes a prepared snapshot that won't be used. If that fails, the next start removes it.
-    pub(in crate::addons::server) fn discard_snapshot(&self, index: LogIndex) {
+    /// Removes a prepared snapshot that won't be used.
+    pub(in crate::addons::server) fn remove_prepared_snapshot(&self, index: LogIndex) -> Result<(), String> {
         self.prepared().remove(&index);
-        drop(self.folder.remove(&partial_snapshot(index)));
+        let name = partial_snapshot(index);
+        self.folder.remove(&name).map_err(|error| {
+            let path = self.folder.path(&name);
+            format!("cannot delete {path} ({error}), so it stays until the next start: check the disk")
+        })
     }
 
     /// Durably replaces the current snapshot with the prepared one that ends at `index`.
@@ -160,7 +188,7 @@ impl Files {
         self.replace(WAL, &partial_log(), &mut prepared.written)
     }
 
-    fn replace(&self, name: &str, partial_name: &str, partial: &mut Fingerprint) -> Result<(), String> {
+    pub(super) fn replace(&self, name: &str, partial_name: &str, partial: &mut Fingerprint) -> Result<(), String> {
         // Up to the rename, damage to the new file costs nothing, because the old one is still there.
         let folder = &*self.folder;
         partial.check(folder, partial_name).map_err(|mismatch| mismatch.restart_message(folder, partial_name))?;
@@ -177,6 +205,7 @@ impl Files {
         disk: &Disk,
         generation: u64,
         facts: Facts,
+        committed: Prefix,
     ) -> Result<(Writer, Marker), String> {
         if disk.snapshot().is_some() {
             // A node syncs its snapshots, but `cp` doesn't.
@@ -188,8 +217,8 @@ impl Files {
         // The log comes first. If a power cut kept the next two files but not the log, the node would refuse to start.
         self.replace_log(&mut wal)?;
         self.folder.create(HAS_WAL).map_err(|error| self.cannot_write(HAS_WAL, &error))?;
-        let mark = Mark { generation, length: wal.written.length };
-        let marker = Marker::create(&*self.folder, mark).map_err(|error| self.cannot_write(synced::NAME, &error))?;
+        let content = Synced { mark: Mark { generation, length: wal.written.length }, committed };
+        let marker = Marker::create(&*self.folder, content).map_err(|error| self.cannot_write(synced::NAME, &error))?;
         // Their names must be durable too, or a directory whose log was deleted could pass for a new one.
         self.folder.sync().map_err(|error| self.cannot_write(DIRECTORY, &error))?;
         Ok((wal, marker))

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
-use super::{DIRECTORY, SNAPSHOT, USED_FOLDER_FILES, WAL};
+use super::{SNAPSHOT, WAL};
 use crate::addons::server::files::{Fingerprint, Folder, ReadError, Reader};
 use crate::addons::server::identity::{Facts, Identity};
-use crate::addons::server::synced::{self, Mark};
+use crate::addons::server::synced::{self, Mark, Synced};
+use crate::addons::server::wire::Prefix;
 use crate::protocol::Durable;
 use crate::raft::{Base, Disk, Log, Members, Snapshot, Write};
-use crate::types::{LogIndex, MAX_NODES};
+use crate::types::{LogIndex, MAX_NODES, NodeId};
 
 /// What a directory contains.
 pub(in crate::addons::server) struct Contents {
@@ -20,6 +21,7 @@ pub(in crate::addons::server) struct Contents {
     /// Set if `disk` has only the intact part of what the node has stored. A node must not start from that.
     pub damage: Option<ReadError>,
     pub(super) generation: u64,
+    pub(super) synced: Synced,
     pub(super) snapshot_file: Option<Fingerprint>,
     /// A snapshot that the log says was about to be put in place. A crash may have come before or after its rename.
     announced_snapshot: Option<Base>,
@@ -40,25 +42,21 @@ impl Contents {
             warning: None,
             damage: None,
             generation: 0,
+            synced: Synced::default(),
             snapshot_file: None,
             announced_snapshot: None,
         }
     }
 
-    /// Reads the directory of a node that is starting as `identity`, or returns why it must not start from it. The
-    /// stored owner overrides the command line.
-    pub(super) fn for_node(folder: &dyn Folder, identity: Identity) -> Result<Contents, ReadError> {
-        let contents = match read_log(folder)? {
-            Some(contents) => contents,
-            // Starting with an empty log would forget votes and entries that other nodes rely on.
-            None if was_used(folder)? => return Err(missing_log(folder)),
-            None => return Ok(Contents::empty(identity)),
-        };
-        if !identity.may_open(&contents.owner) {
-            let Identity { node, cluster, .. } = &contents.owner;
+    /// Reads the directory of a node that is starting with this `--id` and `--cluster`, or returns why it must not
+    /// start from it.
+    pub(super) fn for_node(folder: &dyn Folder, node: NodeId, cluster: &str) -> Result<Contents, ReadError> {
+        let contents = read_log(folder)?.ok_or_else(|| missing_log(folder))?;
+        let owner = &contents.owner;
+        if !owner.matches(node, cluster) {
             let problem = format!(
-                "belongs to {node} of the cluster `{cluster}`, but this node has --id {} --cluster {}",
-                identity.node, identity.cluster
+                "belongs to {} of the cluster `{}`, but this node has --id {node} --cluster {cluster}",
+                owner.node, owner.cluster
             );
             return Err(ReadError::misplaced(&folder.path(WAL), &problem));
         }
@@ -72,11 +70,22 @@ impl Contents {
             Ok(contents) => Ok(contents),
             // The files may well be intact, so using only some of them would lose data needlessly.
             Err(error @ ReadError::Io { .. }) => Err(error),
-            Err(damage) => match salvage(folder) {
+            Err(damage) => match salvage(folder)? {
                 Some(intact) => Ok(Contents { damage: Some(damage), ..intact }),
                 None => Err(damage),
             },
         }
+    }
+
+    /// The part of the log that the directory shows to be committed.
+    pub(in crate::addons::server) fn committed(&self) -> Prefix {
+        let log = self.disk.log();
+        let stored = self.synced.committed;
+        let applies_to_log = Prefix::of(log, stored.last) == Some(stored);
+        let commit = if applies_to_log { stored.last } else { log.base().index };
+        // A node adopts the cluster ID only once it is committed.
+        let id_index = self.facts.cluster_id.and_then(|id| id.index_in(log));
+        Prefix::of(log, commit.max(id_index.unwrap_or_default())).expect("the log has these entries")
     }
 
     /// Whether the keys and values can be computed. They can't if a salvaged log lacks the snapshot that it builds on.
@@ -115,24 +124,19 @@ impl Contents {
     }
 }
 
-fn was_used(folder: &dyn Folder) -> Result<bool, ReadError> {
-    let names = folder.names().map_err(|error| ReadError::io(folder, DIRECTORY, error))?;
-    Ok(names.iter().any(|name| USED_FOLDER_FILES.contains(&name.as_str())))
-}
-
 fn missing_log(folder: &dyn Folder) -> ReadError {
     ReadError::misplaced(&folder.path(WAL), "is missing")
 }
 
 /// What the intact parts of a damaged directory add up to. Like a backup, that is a state that the node has been in,
 /// or a prefix of that log. If the snapshot is lost, only the entries after it are left (see [`Contents::has_store`]).
-fn salvage(folder: &dyn Folder) -> Option<Contents> {
-    let snapshot = read_snapshot(folder).ok().flatten();
-    let Ok(Some(mut contents)) = read_log(folder) else {
-        let file = snapshot?;
+fn salvage(folder: &dyn Folder) -> Result<Option<Contents>, ReadError> {
+    let snapshot = unless_damaged(read_snapshot(folder))?;
+    let Some(mut contents) = unless_damaged(read_log(folder))? else {
+        let Some(file) = snapshot else { return Ok(None) };
         let mut contents = Contents::empty(file.owner.clone());
         contents.install(file);
-        return Some(contents);
+        return Ok(Some(contents));
     };
     if let Some(file) = snapshot {
         let log = contents.disk.log();
@@ -144,17 +148,21 @@ fn salvage(folder: &dyn Folder) -> Option<Contents> {
             contents.install(file);
         }
     }
-    Some(contents)
+    Ok(Some(contents))
+}
+
+/// Treats a damaged file like a missing one. A file that the disk can't deliver may be intact, so that stays an error.
+fn unless_damaged<T>(read: Result<Option<T>, ReadError>) -> Result<Option<T>, ReadError> {
+    match read {
+        Err(ReadError::BadFile { .. }) => Ok(None),
+        read => read,
+    }
 }
 
 /// Reads the log that [`Contents::of_stopped_node`] has found to start after `base`, without loading the snapshot.
 pub(in crate::addons::server) fn read_entries(folder: &dyn Folder, base: Base) -> Result<Log, ReadError> {
-    let mut log = match read_log(folder) {
-        Ok(Some(contents)) => contents.disk.log().clone(),
-        Err(error @ ReadError::Io { .. }) => return Err(error),
-        // Only the snapshot was salvaged.
-        Ok(None) | Err(_) => Log::default(),
-    };
+    // Without a log, only the snapshot was salvaged.
+    let mut log = unless_damaged(read_log(folder))?.map(|contents| contents.disk.log().clone()).unwrap_or_default();
     log.install(base);
     Ok(log)
 }
@@ -164,14 +172,16 @@ fn read_log(folder: &dyn Folder) -> Result<Option<Contents>, ReadError> {
     let Some(mut reader) = Reader::open(folder, WAL)? else { return Ok(None) };
     let ((owner, base), extension) = reader.extended_value::<(Identity, Base), (u64, Facts)>()?;
     let (generation, facts) = extension.unwrap_or_default();
-    let mut contents = Contents { disk: Disk::starting_after(base), facts, generation, ..Contents::empty(owner) };
+    let synced = synced::read(folder)?;
+    let mut contents =
+        Contents { disk: Disk::starting_after(base), facts, generation, synced, ..Contents::empty(owner) };
     if let Err(damage) = replay_writes(&mut reader, &mut contents) {
         contents.damage = Some(damage);
         return Ok(Some(contents));
     }
 
     // Release 0.1.2 writes no extension and doesn't update the mark, so the mark says nothing about its log.
-    let mark = extension.is_some().then(|| synced::read(folder));
+    let mark = extension.is_some().then_some(synced.mark);
     if let Some(mark) = mark {
         let intact = Mark { generation, length: reader.position as u64 };
         contents.damage = mark.check(&reader.path, intact).err();

@@ -6,6 +6,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, SystemTime};
 
 use super::Dice;
+use crate::addons::server::identity::{ClusterId, Facts};
+use crate::addons::server::storage::{USED_FOLDER_FILES, create_with_log, discarded_logs};
 use crate::addons::server::{File, Folder, Identity, Stat, Storage};
 use crate::types::NodeId;
 
@@ -114,7 +116,8 @@ impl State {
 
     /// Performs an fsync by calling `make_durable`, unless it fails or is of the ignored kind.
     fn sync(&mut self, kind: String, make_durable: impl FnOnce(&mut State)) -> io::Result<()> {
-        assert!(SYNCS.contains(&&*kind) || ["synced", "snapshot", "stopped"].contains(&&*kind), "{kind}");
+        let other_kinds = ["synced", "snapshot", "stopped", "folder after discarded"];
+        assert!(SYNCS.contains(&&*kind) || other_kinds.contains(&&*kind), "{kind}");
         self.syncs += 1;
         self.operate()?;
         if kind != self.ignored {
@@ -162,17 +165,31 @@ impl Memory {
         self.0.lock().unwrap()
     }
 
-    pub(super) fn open(&self, node: NodeId, founders: u8) -> Result<(Storage, Option<String>), String> {
-        self.open_in(CLUSTER, node, founders)
+    /// Fills the directory for a node that has never run, without any failure. Zero `founders` stand for `--join`.
+    pub(super) fn create_for(&self, cluster: &str, node: NodeId, founders: u8, cluster_id: Option<ClusterId>) {
+        let fails_after = self.state().fails_after.take();
+        let owner = Identity { node, cluster: cluster.into(), founders };
+        create_with_log(Arc::new(self.clone()), owner, Facts { cluster_id, ..Facts::default() }).unwrap();
+        self.state().fails_after = fails_after;
     }
 
-    pub(super) fn open_in(
-        &self,
-        cluster: &str,
-        node: NodeId,
-        founders: u8,
-    ) -> Result<(Storage, Option<String>), String> {
-        Storage::open(Arc::new(self.clone()), Identity { node, cluster: cluster.into(), founders })
+    /// Opens the directory, which is filled first if it has no node's files.
+    pub(super) fn open(&self, node: NodeId, founders: u8) -> Result<(Storage, Option<String>), String> {
+        if USED_FOLDER_FILES.iter().all(|name| self.stat(name).is_err()) {
+            self.create_for(CLUSTER, node, founders, None);
+        }
+        Storage::open(Arc::new(self.clone()), node, CLUSTER)
+    }
+
+    /// Each discarded log as a directory of its own, oldest first.
+    pub(super) fn discarded(&self) -> Vec<Memory> {
+        let as_directory = |wal: String| {
+            let snapshot = self.read(&wal.replace("wal", "snapshot")).ok();
+            Memory::new("", usize::MAX)
+                .with("wal", self.read(&wal).ok().as_deref())
+                .with("snapshot", snapshot.as_deref())
+        };
+        discarded_logs(self).ok().unwrap().into_iter().map(as_directory).collect()
     }
 
     /// A copy as the next process finds it after a kill: the operating system still has everything that was written.
@@ -256,10 +273,6 @@ impl Folder for Memory {
         format!("data/{name}")
     }
 
-    fn create_if_missing(&self) -> io::Result<()> {
-        Ok(())
-    }
-
     fn names(&self) -> io::Result<Vec<String>> {
         let state = self.state();
         if state.is_unlistable {
@@ -292,9 +305,19 @@ impl Folder for Memory {
         state.sync(name.into(), |state| state.files[file].make_durable())
     }
 
+    fn link(&self, from: &str, to: &str) -> io::Result<()> {
+        let mut state = self.state();
+        state.operate()?;
+        assert!(state.find(to).is_err(), "{to} exists");
+        let file = state.find(from)?;
+        state.change(file, None, Some(to));
+        Ok(())
+    }
+
     fn rename(&self, from: &str, to: &str) -> io::Result<()> {
         let mut state = self.state();
-        state.renamed = Some(to.into());
+        // `discarded-7.wal` counts as "discarded".
+        state.renamed = to.split('-').next().map(String::from);
         state.operate()?;
         let file = state.find(from)?;
         state.change(file, Some(from), Some(to));

@@ -8,6 +8,7 @@ use serde::de::DeserializeOwned;
 
 use super::{Dice, put};
 use crate::addons::server::identity::ClusterId;
+use crate::addons::server::lineage::Lineage;
 use crate::addons::server::machine::Machine;
 use crate::addons::server::wire::{Extension, Frame, Prefix, Trailer};
 use crate::addons::server::{Goal, Packet, record};
@@ -135,8 +136,20 @@ fn wire_format_1_has_these_bytes() {
     for (id, key) in [(9, "a"), (1 << 14, "b"), (3, "c"), (4, "a")] {
         machine.apply(&put(id, key, "1"));
     }
-    text += &hex(&machine.encode());
+    text += &hex(&machine.encode(&[]));
     assert!(text == include_str!("wire-1.txt"), "\n{text}");
+}
+
+/// Snapshots are stored and sent, so later releases must read these bytes.
+#[test]
+fn a_lineage_follows_the_store_in_these_bytes() {
+    let base = Base { index: LogIndex(7), term: Term(2), time: Span(0), digest: 0x0908 };
+    let lineage = Lineage::starting_at(base);
+    let data = Machine::default().encode(&lineage.encode());
+    assert_eq!(*data, [0, 0, 0, 1, 2, 7, 7, 8, 9, 0, 0, 0, 0, 0, 0, 12, 0, 0, 0, 0xc3]);
+    assert!(Machine::is_readable(&data));
+    assert_eq!(Lineage::in_snapshot(&data).agrees_with(&lineage, base.index), Some(true));
+    assert_eq!(Lineage::in_snapshot(&data[..3]).agrees_with(&lineage, base.index), None);
 }
 
 #[test]

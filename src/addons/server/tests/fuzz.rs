@@ -93,8 +93,8 @@ fn check_file(name: &str, variant: u8, input: &[u8]) -> bool {
 }
 
 fn check_store(input: &[u8]) -> bool {
-    let Some(bytes) = Machine::decode(input).map(|machine| machine.encode()) else { return false };
-    assert_eq!(Machine::decode(&bytes).map(|machine| machine.encode()), Some(bytes));
+    let Some(bytes) = Machine::decode(input).map(|machine| machine.encode(&[])) else { return false };
+    assert_eq!(Machine::decode(&bytes).map(|machine| machine.encode(&[])), Some(bytes));
     true
 }
 
@@ -155,7 +155,7 @@ pub(crate) fn seeds(target: &str) -> Vec<Vec<u8>> {
     match target {
         "log" => [of_file("wal", 0), of_file("wal", HAS_SNAPSHOT)].concat(),
         "snapshots" => {
-            let store = Node::start(&used_folder(true)).unwrap().replica.machine.encode();
+            let store = Node::start(&used_folder(true)).unwrap().replica.machine.encode(&[]);
             [&of_file("snapshot", HAS_SNAPSHOT)[..], &[[&[IS_STORE], &*store].concat()]].concat()
         }
         "frames" => {

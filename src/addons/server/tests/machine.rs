@@ -22,11 +22,11 @@ fn equal_logs_give_equal_bytes_and_a_copy_stays_as_it_was() {
         machine.apply(&request(n));
     }
     let copy = machine.clone();
-    let bytes = machine.encode();
+    let bytes = machine.encode(&[]);
     let mut decoded = Machine::decode(&bytes).unwrap();
     (100..200).for_each(|n| assert_eq!(answer(&mut machine, &request(n)), answer(&mut decoded, &request(n))));
-    assert_eq!((machine.encode(), machine.pairs().count()), (decoded.encode(), decoded.keys()));
-    assert!(copy.encode() == bytes && machine.encode() != bytes);
+    assert_eq!((machine.encode(&[]), machine.pairs().count()), (decoded.encode(&[]), decoded.keys()));
+    assert!(copy.encode(&[]) == bytes && machine.encode(&[]) != bytes);
     assert!((0..bytes.len()).all(|cut| Machine::decode(&bytes[..cut]).is_none()));
 }
 
@@ -35,7 +35,7 @@ fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
     // Advances the write counter, which is the first field of a snapshot, as if `count` writes had gone to other
     // shards. The IDs below are all in one shard.
     let skip = |machine: &Machine, count: u64| {
-        let bytes = machine.encode();
+        let bytes = machine.encode(&[]);
         let (writes, rest) = postcard::take_from_bytes::<u64>(&bytes).unwrap();
         Machine::decode(&[&postcard::to_vec(&(writes + count)).unwrap(), rest].concat()).unwrap()
     };
@@ -54,7 +54,7 @@ fn an_id_is_remembered_for_a_million_writes_and_then_takes_no_memory() {
         machine = skip(&machine, 500_000);
         machine.apply(&put(id << 32, "a", "1"));
     }
-    assert!(machine.encode().len() < 60, "two IDs are left");
+    assert!(machine.encode(&[]).len() < 60, "two IDs are left");
 }
 
 #[test]
@@ -82,6 +82,6 @@ fn the_parts_of_a_snapshot_add_up_to_its_data() {
         machine.apply(&put(id, &(id % 200).to_string(), "value"));
     }
     for machine in [Machine::default(), machine] {
-        assert_eq!(machine.encode_in_parts().flatten().collect::<Vec<_>>(), *machine.encode());
+        assert_eq!(machine.encode_in_parts(&[]).flatten().collect::<Vec<_>>(), *machine.encode(&[]));
     }
 }

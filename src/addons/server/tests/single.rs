@@ -5,14 +5,11 @@ use std::time::{Duration, Instant};
 use tokio::sync::oneshot;
 
 use super::folder::Memory;
-use super::put;
 use crate::addons::server::snapshots::SnapshotJob;
-use crate::addons::server::{
-    Batch, ClientResult, Flushed, Identity, IfExists, Replica, RequestError, Settings, Storage,
-};
+use crate::addons::server::{ClientResult, Flushed, IfExists, Replica, RequestError, Settings, Storage};
 use crate::kv::Command;
-use crate::raft::{Base, Entry, Members, Snapshot, Write};
-use crate::types::{LogIndex, NodeId, NodeSet, Span, Term};
+use crate::raft::{Base, Members, Snapshot};
+use crate::types::{LogIndex, NodeId, NodeSet, Span};
 
 const STEP: Duration = Duration::from_millis(100);
 
@@ -23,17 +20,14 @@ struct Node {
     /// The test decides when this runs.
     job: Option<SnapshotJob>,
     warnings: Vec<String>,
-    stop: Option<String>,
 }
 
 impl Node {
-    /// Starts n1 with a folder that has these writes.
-    fn start(founders: u8, writes: Vec<Write>) -> Node {
+    fn start(founders: u8) -> Node {
         let now = Instant::now();
-        let mut storage = Memory::new("", usize::MAX).open(NodeId(1), founders).unwrap().0;
-        storage.store(&Batch { facts: None, writes }, now).unwrap();
+        let storage = Memory::new("", usize::MAX).open(NodeId(1), founders).unwrap().0;
         let replica = Replica::new(&storage, Settings::new(Span::millis(300), None), 1, now).unwrap();
-        Node { storage, replica, now, job: None, warnings: Vec::new(), stop: None }
+        Node { storage, replica, now, job: None, warnings: Vec::new() }
     }
 
     fn run(&mut self, seconds: u64) {
@@ -44,7 +38,6 @@ impl Node {
             let receipts = self.storage.store(&output.batch, self.now).unwrap();
             self.replica.flushed(Flushed { receipts, took: Duration::ZERO }, self.now);
             self.job = self.job.take().or(output.snapshot);
-            self.stop = self.stop.take().or(output.stop);
             self.warnings.extend(output.warnings);
         }
     }
@@ -64,7 +57,7 @@ impl Node {
 
 #[test]
 fn a_snapshot_that_is_stuck_is_reported_and_fails_its_request() {
-    let mut node = Node::start(1, Vec::new());
+    let mut node = Node::start(1);
     node.run(20);
     let mut answer = node.ask_for_snapshot();
     node.run(9);
@@ -83,7 +76,7 @@ fn a_snapshot_that_is_stuck_is_reported_and_fails_its_request() {
 
 #[test]
 fn a_snapshot_may_take_long_as_long_as_the_disk_takes_its_parts() {
-    let mut node = Node::start(1, Vec::new());
+    let mut node = Node::start(1);
     node.run(2);
     let mut answer = node.ask_for_snapshot();
     // A job can't be paused between its parts, so this small snapshot stands in for each of them.
@@ -100,7 +93,7 @@ fn a_snapshot_may_take_long_as_long_as_the_disk_takes_its_parts() {
 #[test]
 fn a_node_that_was_suspended_does_not_blame_its_disk() {
     for is_flushed_first in [false, true] {
-        let mut node = Node::start(1, Vec::new());
+        let mut node = Node::start(1);
         node.run(2);
         let mut answer = node.ask_for_snapshot();
         node.run(1);
@@ -127,39 +120,8 @@ fn a_node_that_was_suspended_does_not_blame_its_disk() {
 }
 
 #[test]
-fn only_a_node_without_data_stops_for_a_founder_that_began_differently() {
-    let stops = |mut node: Node, id, cluster: &str, founders| {
-        node.run(1);
-        node.replica.on_established_peer(&Identity { node: NodeId(id), cluster: cluster.into(), founders });
-        node.run(1);
-        node.stop.is_some()
-    };
-    let new = || Node::start(3, Vec::new());
-    assert!(stops(new(), 2, "test", 5));
-    assert!(!stops(new(), 2, "test", 3), "its own cluster has begun without it");
-    assert!(!stops(new(), 2, "test", 0), "a founder has been replaced");
-    assert!(!stops(new(), 4, "test", 5), "a stranger");
-    assert!(!stops(new(), 2, "other", 5), "another cluster's name");
-    assert!(!stops(Node::start(0, Vec::new()), 2, "test", 5), "it joins");
-
-    let entries = [Entry::plain(Term(1), put(1, "key", "value"))].into_iter().collect();
-    let written = Write::Entries { term: Some(Term(1)), after: LogIndex::ZERO, entries };
-    assert!(!stops(Node::start(3, vec![written]), 2, "test", 5), "release 0.1.2 has used its folder");
-}
-
-#[test]
-fn a_founder_stops_only_if_the_removed_founders_are_a_majority_that_includes_it() {
-    for (members, stops) in [(&[2][..], true), (&[2, 4, 5], true), (&[2, 3], false), (&[1], false), (&[], false)] {
-        let mut node = Node::start(3, Vec::new());
-        node.replica.on_members_report(NodeId(2), LogIndex(9), members.iter().copied().map(NodeId).collect());
-        node.run(1);
-        assert_eq!(node.stop.is_some(), stops, "{members:?}");
-    }
-}
-
-#[test]
 fn only_the_latest_members_of_a_peer_that_is_ahead_show_a_removal() {
-    let mut node = Node::start(3, Vec::new());
+    let mut node = Node::start(3);
     let others = NodeSet::first(3).without(NodeId(1));
     for (commit, members, is_removed) in [
         (0, others, false),

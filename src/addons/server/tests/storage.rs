@@ -4,8 +4,10 @@ use std::fs;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use super::folder::{Memory, SYNCS};
+use super::folder::{CLUSTER, Memory, SYNCS};
 use super::{Dice, put};
+use crate::addons::server::storage::Contents;
+use crate::addons::server::wire::Prefix;
 use crate::addons::server::{Batch, Folder, Storage, record};
 use crate::protocol::Durable;
 use crate::raft::{Base, Disk, Entry, Members, Snapshot, Write};
@@ -57,7 +59,7 @@ fn after(disk: &Disk, writes: &[Write]) -> Disk {
 }
 
 fn store(storage: &mut Storage, writes: &[Write], now: Instant) -> Result<(), String> {
-    storage.store(&Batch { facts: None, writes: writes.to_vec() }, now).map(drop)
+    storage.store(&Batch { writes: writes.to_vec(), ..Batch::default() }, now).map(drop)
 }
 
 /// Stores a batch as a node would: its own snapshots are prepared first, and an empty batch seals the log.
@@ -389,10 +391,10 @@ fn a_stop_marker_is_durable_or_its_failure_is_reported() {
 #[test]
 fn only_appending_keeps_a_write_from_hiding_a_truncation() {
     for ignores_append in [false, true] {
-        let (memory, mut storage) = running(2);
+        let (memory, mut storage) = running(1);
         memory.state().ignores_append = ignores_append;
         memory.truncate("wal", 0);
-        assert_eq!(store_or_seal(&mut storage, &workload()[2]).is_ok(), ignores_append);
+        assert_eq!(store_or_seal(&mut storage, &workload()[1]).is_ok(), ignores_append);
     }
 }
 
@@ -435,10 +437,10 @@ fn a_copied_folder_survives_a_power_cut_once_a_node_has_started_from_it() {
 #[test]
 fn a_batch_takes_one_fsync_and_a_snapshot_shrinks_the_log() {
     let memory = Memory::new("", 1000);
-    run(&memory, &[workload()[..3].concat(), vec![], vec![]]);
+    run(&memory, &[workload()[..2].concat(), vec![], vec![]]);
     assert_eq!(memory.state().syncs, folder(0).state().syncs + 3, "the log and its mark, once for all quiet moments");
-    assert!(folder(6).read("wal").unwrap().len() < memory.read("wal").unwrap().len() * 2 / 3);
-    assert_eq!(folder(6).names().unwrap(), ["has-wal", "snapshot", "synced", "wal"]);
+    assert!(folder(6).read("wal").unwrap().len() < folder(4).read("wal").unwrap().len() * 2 / 3);
+    assert_eq!(folder(6).names().unwrap(), ["discarded-1.wal", "has-wal", "snapshot", "synced", "wal"]);
 }
 
 /// No route shows the join point, so `tests/addons/server/released.rs` checks everything else in these folders.
@@ -460,9 +462,9 @@ fn a_joined_node_of_each_release_keeps_its_join_point() {
     }
 }
 
-/// Release 0.1.4 added this fact to the header of the log.
+/// Releases 0.1.4 to 0.1.7 store a further fact in the header of the log.
 #[test]
-fn a_founder_of_each_release_remembers_that_the_members_have_changed() {
+fn the_founder_of_each_release_opens_with_its_cluster_id() {
     let releases = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released")).unwrap();
     let folders = releases.map(|release| release.unwrap().path().join("founder"));
     let folders: Vec<_> = folders.filter(|folder| folder.exists()).collect();
@@ -474,6 +476,74 @@ fn a_founder_of_each_release_remembers_that_the_members_have_changed() {
         }
         let (storage, warning) = memory.open(NodeId(1), 1).unwrap();
         assert_eq!(warning, None);
-        assert!(storage.facts.has_seen_membership_change, "{folder:?}");
+        assert!(storage.facts.cluster_id.is_some(), "{folder:?}");
     }
+}
+
+#[test]
+fn an_empty_directory_is_refused_and_stays_empty() {
+    let memory = Memory::new("", usize::MAX);
+    assert!(Storage::open(Arc::new(memory.clone()), NodeId(1), CLUSTER).is_err());
+    assert_eq!(memory.names().unwrap(), [""; 0]);
+}
+
+#[test]
+fn the_commit_index_survives_a_power_cut_once_the_node_is_idle_and_applies_only_to_its_log() {
+    let (memory, mut storage) = running(4);
+    let committed = Prefix::of(storage.disk.log(), LogIndex(3));
+    storage.store(&Batch { committed, ..Batch::default() }, Instant::now()).unwrap();
+    storage.seal().unwrap();
+    let dice = Dice(1.into());
+    let commit_in = |memory: &Memory| memory.open(NodeId(1), 3).unwrap().0.committed.last.0;
+    for _ in 0..10 {
+        let restarted = memory.after_power_cut(&dice);
+        assert_eq!([commit_in(&restarted), commit_in(&restarted.after_power_cut(&dice))], [3, 3]);
+    }
+
+    // This log has another entry 3. Its later generation satisfies the mark.
+    let other = folder(2);
+    other.open(NodeId(1), 3).unwrap();
+    assert_eq!(commit_in(&other.with("synced", Some(&memory.read("synced").unwrap()))), 0);
+}
+
+fn discarded_disks(memory: &Memory) -> Vec<Disk> {
+    let intact = |folder: Memory| Contents::of_stopped_node(&folder).ok().filter(|contents| contents.damage.is_none());
+    memory.discarded().into_iter().filter_map(intact).map(|contents| contents.disk).collect()
+}
+
+/// The batches 3 and 7 overwrite entries, and 8 replaces the log and the snapshot.
+#[test]
+fn no_crash_comes_between_losing_writes_and_keeping_them() {
+    let dice = Dice(1.into());
+    for count in [2, 6, 7] {
+        let before = folder(count).open(NodeId(1), 3).unwrap().0.disk;
+        for successes in 0.. {
+            let (memory, mut storage) = running(count);
+            memory.state().fails_after = Some(successes);
+            let is_stored = store_or_seal(&mut storage, &workload()[count]).is_ok();
+            for _ in 0..5 {
+                let restarted = memory.after_power_cut(&dice);
+                let is_unchanged = restarted.open(NodeId(1), 3).unwrap().0.disk.log() == before.log();
+                assert!(is_unchanged || discarded_disks(&restarted).contains(&before), "{count}, {successes}");
+            }
+            if is_stored {
+                break;
+            }
+        }
+    }
+}
+
+#[test]
+fn only_the_latest_five_discarded_logs_are_kept_and_each_deletion_is_reported() {
+    let (memory, mut storage) = running(6);
+    memory.create("discarded-01.wal").unwrap();
+    for term in 3..=8 {
+        let entries = [Entry::plain(Term(term), put(term, "key", "value"))].into();
+        let conflict = Write::Entries { term: Some(Term(term)), after: LogIndex(6), entries };
+        store(&mut storage, &[conflict], Instant::now()).unwrap();
+    }
+    let last_terms: Vec<_> = discarded_disks(&memory).iter().map(|disk| disk.log().last_term().0).collect();
+    assert_eq!(last_terms, [3, 4, 5, 6, 7]);
+    assert!(memory.stat("discarded-2.snapshot").is_err() && memory.stat("discarded-01.wal").is_ok());
+    assert!(storage.notices.last().unwrap().ends_with("so it has deleted discarded-2.wal"), "{:?}", storage.notices);
 }

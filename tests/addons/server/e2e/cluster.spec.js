@@ -7,6 +7,8 @@ import { test as base, expect, expectAccessible } from '../../../e2e/fixtures.js
 import { PROGRAM } from '../../room/e2e/room-server.js';
 
 const SITE = fileURLToPath(new URL('../../../../dist', import.meta.url));
+const SECRET = '0123456789abcdef';
+const headers = { authorization: `Bearer ${SECRET}` };
 
 const test = base.extend({
   /** Starts `cluster` with these arguments, and gives the address of its page. */
@@ -14,7 +16,8 @@ const test = base.extend({
   start: async ({}, use) => {
     const children = [];
     await use(async (...args) => {
-      const options = { stdio: ['ignore', 'pipe', 'inherit'], timeout: 600_000 };
+      const env = { ...process.env, RAFT_PLAYGROUND_SECRET: SECRET };
+      const options = { env, stdio: ['ignore', 'pipe', 'inherit'], timeout: 600_000 };
       const child = spawn(PROGRAM, ['cluster', '--port', '0', '--site', SITE, ...args], options);
       children.push(child);
       for await (const line of createInterface({ input: child.stdout })) {
@@ -31,8 +34,8 @@ test('the hall sees a new leader after the process of the old one is killed', as
   const url = await start();
   const [sentence, rows] = [page.locator('.sentence'), page.locator('.in-words tbody tr')];
   const leader = rows.filter({ has: page.getByRole('cell', { name: /^leader/ }) }).locator('th');
-  const { nodes } = await (await fetch(`${url}nodes.json`)).json();
-  const late = await (await fetch(`http://${nodes[0].address}/v1/watch?after=1`)).json();
+  const { nodes } = await (await fetch(new URL('nodes.json', url), { headers })).json();
+  const late = await (await fetch(`http://${nodes[0].address}/v1/watch?after=1`, { headers })).json();
   expect(late.has_gaps, 'steps from before the record began are missing').toBe(true);
   // A busy machine has elections of its own, so the test looks only at states that last, and need not wait for each
   // scene.
@@ -41,12 +44,16 @@ test('the hall sees a new leader after the process of the old one is killed', as
     const now = performance.now.bind(performance);
     performance.now = () => 8 * now();
   });
+  await page.goto(url.split('#')[0]);
+  await expect(sentence).toContainText('This cluster has a secret');
   await page.goto(url);
   await expect(page.getByRole('heading', { name: 'Real cluster' })).toBeVisible();
 
   await expect(async () => {
     const [, address, body] = /'(.*?)' -d '(.*)'/.exec(await page.locator('footer code').textContent());
-    expect((await fetch(`http://${address}`, { method: 'PUT', body: body.replace('7', '<b>7</b>') })).ok).toBe(true);
+    expect((await fetch(`http://${address}`, { method: 'PUT', headers, body: body.replace('7', '<b>7</b>') })).ok).toBe(
+      true,
+    );
   }).toPass();
   await expect(page.locator('.nodes li')).toContainText(Array(3).fill('store: x=<b>7</b>'));
 

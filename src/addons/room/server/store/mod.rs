@@ -122,7 +122,9 @@ impl Store {
             warnings.push(set_aside(&path, path == key_file)?);
         }
         files::create_folder(&rooms_folder).map_err(unusable)?;
-        [&store.folder, &rooms_folder].into_iter().for_each(|folder| files::remove_partial(folder));
+        for folder in [&store.folder, &rooms_folder] {
+            files::remove_partial(folder).map_err(unusable)?;
+        }
         let key = match key {
             Some(key) => files::keep_private(&key_file, 0o600).map(|()| key).map_err(unusable)?,
             None => {

@@ -79,7 +79,6 @@ impl Hello {
 #[derive(Serialize, Deserialize)]
 pub(in crate::addons::server::node) struct Refuser {
     pub(super) identity: Identity,
-    pub(super) cluster_id: Option<String>,
 }
 
 /// The part of `/v1/status` that a node reads from another one.

@@ -81,7 +81,7 @@ impl Peers {
 
     /// What a refused caller learns about this node.
     pub(in crate::addons::server::node) fn refuser(&self) -> Refuser {
-        Refuser { identity: self.own.identity.clone(), cluster_id: self.cluster_id() }
+        Refuser { identity: self.own.identity.clone() }
     }
 
     /// Delivers the frames of an accepted caller to the replica, once its connection is upgraded.
@@ -114,21 +114,14 @@ impl Peers {
         why
     }
 
-    /// Refuses a caller whose name, cluster name or founders don't fit. If only one of the two has a cluster yet, the
-    /// other may have to stop.
+    /// Refuses a caller whose name, cluster name or founders don't fit.
     fn check_identity(&self, hello: &Hello) -> Result<(), String> {
         let own = &self.own.identity;
         let Err(why) = own.admit(&hello.from, hello.to) else { return Ok(()) };
-        if own.separation_from(&hello.from).is_some() {
+        let is_separated = own.separation_from(&hello.from).is_some();
+        let has_other_founders = hello.to == own.node && own.has_other_founders_than(&hello.from);
+        if is_separated || has_other_founders {
             self.warn_once(format!("{} rejected {} at {}: {why}", own.node, hello.from.node, hello.address()));
-        }
-        if hello.to == own.node && own.has_other_founders_than(&hello.from) {
-            if hello.cluster_id.is_some() {
-                self.replica.input(|replica, _| replica.on_established_peer(&hello.from));
-            }
-            if self.cluster_id().is_some() {
-                self.warn_once(format!("{} rejected {} at {}: {why}", own.node, hello.from.node, hello.address()));
-            }
         }
         Err(why)
     }

@@ -54,7 +54,7 @@ impl Peers {
                     attempts_while_running = 0;
                     None
                 }
-                Ok(Err(Unreachable::Rejected { why, response })) => Some(self.on_rejection(why, &response)),
+                Ok(Err(Unreachable::Rejected { why, response })) => Some(self.describe_rejection(why, &response)),
                 Ok(Err(Unreachable::Refused(why))) => Some(why),
                 _ if attempts_while_running >= ATTEMPTS_BEFORE_WARNING => {
                     Some("it is running, but does not respond at that address: check --peers".to_string())
@@ -72,13 +72,9 @@ impl Peers {
         }
     }
 
-    /// Acts on what a peer's error `response` says about that peer, and returns the problem to report. `why` is the
-    /// peer's own wording.
-    fn on_rejection(&self, why: String, response: &Value) -> String {
-        let Ok(Refuser { identity, cluster_id }) = Refuser::deserialize(&response["refused_by"]) else { return why };
-        if cluster_id.is_some() {
-            self.replica.input(|replica, _| replica.on_established_peer(&identity));
-        }
+    /// The problem to report after a peer's error `response`. `why` is the peer's own wording.
+    fn describe_rejection(&self, why: String, response: &Value) -> String {
+        let Ok(Refuser { identity }) = Refuser::deserialize(&response["refused_by"]) else { return why };
         // A leftover node may run a release without `recover`, which takes the new name for a mistake in --cluster.
         self.own.identity.separation_from(&identity).unwrap_or(why)
     }

@@ -236,6 +236,8 @@ impl Run {
             let time_limit = case.time_for(allowed) + u32::try_from(case.allowed_factor()).unwrap() * SECOND;
             require(elapsed <= time_limit, || format!("the follower is still behind after {elapsed:?}"))?;
         }
+        // A node prints only when it next advances.
+        self.world.run_for(MILLISECOND)?;
         let has_installed = self.world.printed.iter().any(|line| line.contains("n3 installs a snapshot"));
         require(has_installed == case.needs_snapshot, || "the follower has caught up in another way".to_string())
     }
@@ -268,7 +270,7 @@ fn requests_within(time: &Range<Duration>, per_second: u32) -> u64 {
 fn run(seed: u64, troubles: &[Trouble]) -> Checked {
     let dice = Dice(StableHasher::of(&seed).wrapping_shr(1).into());
     let case = Case::draw(&dice, troubles);
-    let world = World::new(dice, 3, Settings::new(Span::millis(300), None), Without::Nothing);
+    let world = World::new(dice, 3, None, Settings::new(Span::millis(300), None), Without::Nothing);
     let mut run = Run { world, case, keys: 0, needed_bytes: 0 };
     let mut simulate = || {
         run.leave_follower_behind()?;

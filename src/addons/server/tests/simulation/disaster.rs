@@ -15,7 +15,7 @@ use super::{Checked, FAULT_TIME, MILLISECOND, NODES, SECOND, operate, settling};
 use crate::addons::server::IfExists;
 use crate::addons::server::identity::ClusterId;
 use crate::addons::server::machine::Machine;
-use crate::addons::server::recovery::{Recovery, RecoveryError, Survivor, choose_source};
+use crate::addons::server::recovery::{Compacted, Recovery, RecoveryError, Survivor, choose_source};
 use crate::addons::server::storage::Contents;
 use crate::addons::server::tests::folder::Memory;
 use crate::kv::Command;
@@ -131,6 +131,9 @@ fn check_recovery(
         let is_committed = |(index, entry): &(_, _)| checker(world).has_committed(*index, entry);
         let loses_commit = is_complete && left_out.entries.iter().any(is_committed);
         require(!loses_commit, || format!("a committed entry of {} is reported as left out", other.name))?;
+        // A node that was only behind must not make `recover` stop.
+        let is_false_alarm = is_complete && other.damage.is_none() && left_out.compacted != Compacted::Kept;
+        require(!is_false_alarm, || format!("{} is reported as {:?}", other.name, left_out.compacted))?;
         if !left_out.entries.is_empty() {
             world.reach("left out an entry");
         }
@@ -153,7 +156,6 @@ fn check_recovery(
 /// What a machine has of the cluster that it isn't running at the moment.
 struct Parked {
     folder: Memory,
-    founders: u8,
     is_lost: bool,
     is_former: bool,
 }
@@ -164,7 +166,6 @@ impl Parked {
         world.kill(id);
         let node = world.node(id);
         std::mem::swap(&mut self.folder, &mut node.folder);
-        std::mem::swap(&mut self.founders, &mut node.founders);
         std::mem::swap(&mut self.is_lost, &mut node.is_lost);
         std::mem::swap(&mut self.is_former, &mut node.is_former);
         node.is_foreign = node.is_former;
@@ -188,7 +189,7 @@ fn found_cluster(world: &mut World, recovery: Recovery, voters: NodeSet) -> Chec
             // `recover` has reported success, so all of it must be durable.
             folder = folder.after_power_cut(&world.dice);
         }
-        let mut parked = Parked { folder, founders: 0, is_lost: false, is_former: false };
+        let mut parked = Parked { folder, is_lost: false, is_former: false };
         world.node(id).is_former = true;
         parked.swap(world, id);
         former.push(parked);

@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 
 use super::checker::require;
 use super::{Checked, NODES};
-use crate::addons::server::{ClientResult, Goal};
+use crate::addons::server::identity::ClusterId;
+use crate::addons::server::{ClientResult, Goal, is_client_write};
 use crate::kv::Command;
 use crate::raft::{Entry, Hosted, Log, Members};
 use crate::types::{LogIndex, NodeId, NodeSet};
 
 /// The digest of a log up to some entry. It identifies that entry across all branches.
-type Digest = u64;
+pub(super) type Digest = u64;
 
 struct Committed {
     entry: Entry,
@@ -34,6 +35,10 @@ pub(super) struct Histories {
     /// The nodes that have had each entry on disk at some time. The operator may have taken it away since.
     stored_by: BTreeMap<Digest, NodeSet>,
     positions: [Position; NODES as usize],
+}
+
+fn is_cluster_id(entry: &Entry) -> bool {
+    entry.request().is_some_and(|request| ClusterId::proposed_by(request).is_some())
 }
 
 impl Histories {
@@ -69,11 +74,23 @@ impl Histories {
             self.committed.insert(digest, Committed { entry: entry.clone(), previous, founders });
         }
 
+        // `init` writes the first entry for all founders, whether or not their directories are ever used.
+        if commit == LogIndex(1) && log.get(commit).is_some_and(is_cluster_id) {
+            return Ok(());
+        }
         let voters = core.members().voters;
         let replicas = self.stored_by.get(&digest).copied().unwrap_or_default().and(voters);
         require(2 * replicas.len() > voters.len(), || {
             format!("{id} commits a log up to {commit} that only [{replicas}] of {voters} have stored")
         })
+    }
+
+    /// The clients' writes in `log` or its snapshot that some node has committed, the latest first.
+    pub(super) fn committed_writes(&self, log: &Log) -> impl Iterator<Item = Digest> {
+        let indexes = (log.base().index.0..=log.last_index().0).rev().map(LogIndex);
+        let last = indexes.filter_map(|index| log.digest_at(index)).find(|digest| self.committed.contains_key(digest));
+        let digests = std::iter::successors(last, |digest| Some(self.committed.get(digest)?.previous));
+        digests.filter(|digest| self.committed.get(digest).is_some_and(|committed| is_client_write(&committed.entry)))
     }
 
     /// The entries that the node has committed, the latest first.

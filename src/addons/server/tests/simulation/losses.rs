@@ -41,7 +41,7 @@ impl Loss {
         let dice = &world.dice;
         let folder = match self {
             Loss::DamagedFile => damage(folder, dice),
-            // One file stays, since an empty folder looks like a new one.
+            // One file stays, since `DeletedFolder` covers the loss of all.
             Loss::MissingFiles => {
                 let kept = dice.pick(&["wal", "synced", "has-wal"]);
                 let gone = folder.names().unwrap().into_iter().filter(|name| name != kept && !dice.one_in(3));
@@ -121,7 +121,7 @@ fn damage(folder: &Memory, dice: &Dice) -> Memory {
 fn all_know_their_cluster(world: &World) -> bool {
     let knows = |id: NodeId| {
         let node = &world.nodes[id.index()];
-        let opened = node.folder.after_kill(None).open(id, node.founders);
+        let opened = node.folder.after_kill(None).open(id, 0);
         let is_unused = node.folder.names().unwrap().is_empty();
         is_unused || opened.is_ok_and(|(storage, _)| storage.facts.cluster_id.is_some())
     };
@@ -133,7 +133,7 @@ fn foreign_folder(world: &World, id: NodeId, founders: u8) -> Checked<Memory> {
     let dice = &world.dice;
     let founders = dice.pick(&[founders, founders, NODES]).max(id.0).max(3);
     let other_dice = Dice((dice.below(1 << 60) as u64).into());
-    let mut other = World::new(other_dice, founders, world.settings.clone(), Without::Nothing);
+    let mut other = World::new(other_dice, founders, None, world.settings.clone(), Without::Nothing);
     let mut clients = Clients::default();
     let end = Duration::from_secs(1) + dice.millis(&[500, 3000]);
     while other.now < end {

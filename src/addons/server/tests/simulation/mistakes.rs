@@ -1,8 +1,9 @@
-//! An operator who makes mistakes: restores old copies of any folders, truncates the files of running nodes, and skips
-//! or reorders the steps in docs/real-cluster/operations.md.
+//! An operator who makes mistakes: restores old copies of any folders, mistypes `--data`, truncates the files of running
+//! nodes, and skips or reorders the steps in docs/real-cluster/operations.md.
 //!
-//! Raft can't keep every write through that, and any node may stop. Two things must hold all the same: each "ok" is
-//! true in the committed log when it is given (see `histories`), and nodes in contact don't keep serving different data.
+//! Raft can't keep every write through that, and any node may stop. Three things must hold all the same: each "ok" is
+//! true in the committed log when it is given (see `histories`), no node destroys a committed write that its disk has
+//! (see `World::check_still_has`), and nodes in contact don't keep serving different data.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -14,6 +15,7 @@ use super::clients::{Clients, any_put};
 use super::losses::truncate_file;
 use super::world::World;
 use super::{Checked, MILLISECOND, NODES, SECOND, faults, settling};
+use crate::addons::server::identity::ClusterId;
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::folder::Memory;
 use crate::addons::server::{ClientResult, Goal, Replica};
@@ -26,9 +28,11 @@ enum Step {
     Stop(NodeId),
     /// Starts the node, even if that takes deleting its stop marker.
     Start(NodeId),
-    /// Starts the node with `--join` and an empty folder.
+    /// Starts the node with an empty folder, and then puts its own one back.
+    Mistype(NodeId),
+    /// Starts the node from a new folder for joining, even if it is still a voter.
     Join(NodeId),
-    /// Starts the node with an empty folder, but without `--join`.
+    /// Starts the node from a new folder of a founder, with or without the ID of another cluster.
     Found(NodeId),
     Copy(NodeId),
     Restore(NodeId),
@@ -40,11 +44,13 @@ enum Step {
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Mistake {
     OldCopies,
+    WrongDirectory,
     Truncation,
     WrongSteps,
 }
 
-pub(super) const MISTAKES: [Mistake; 3] = [Mistake::OldCopies, Mistake::Truncation, Mistake::WrongSteps];
+pub(super) const MISTAKES: [Mistake; 4] =
+    [Mistake::OldCopies, Mistake::WrongDirectory, Mistake::Truncation, Mistake::WrongSteps];
 
 struct Question {
     node: NodeId,
@@ -99,6 +105,7 @@ impl CarelessOperator {
             world.reach(format!("{mistake:?}"));
             self.steps.extend(match mistake {
                 Mistake::OldCopies => restore_old_copies(world),
+                Mistake::WrongDirectory => some_running(world).into_iter().map(Step::Mistype).collect(),
                 Mistake::Truncation => some_running(world).into_iter().map(Step::Truncate).collect(),
                 Mistake::WrongSteps => botch_procedure(world),
             });
@@ -120,6 +127,12 @@ impl CarelessOperator {
                 world.delete_stop_marker(id);
                 world.start(id)?;
             }
+            Step::Mistype(id) => {
+                let own = std::mem::replace(&mut world.node(id).folder, Memory::new("", usize::MAX));
+                world.start(id)?;
+                require(world.replica(id).is_none(), || format!("{id} starts from an empty directory"))?;
+                world.node(id).folder = own;
+            }
             Step::Join(id) => {
                 self.wanted.insert(id);
                 world.join(id)?;
@@ -128,7 +141,9 @@ impl CarelessOperator {
                 self.wanted.insert(id);
                 // The number of founders is that of the last node in `--peers`.
                 let last_peer = world.dice.pick(&[self.founders, 3, NODES]).max(id.0);
-                world.start_empty(id, last_peer)?;
+                let cluster_id = world.dice.one_in(2).then(|| ClusterId(world.dice.below(usize::MAX) as u64));
+                world.create_folder(id, last_peer, cluster_id);
+                world.start(id)?;
             }
             Step::Copy(id) => self.copies[id.index()] = Some(world.node(id).folder.after_kill(None)),
             Step::Restore(id) => {
@@ -249,7 +264,7 @@ pub(super) fn check_agreement(world: &mut World, clients: &mut Clients, wanted: 
         for &(id, member) in serving.iter().filter(|(id, _)| leader.core.members().all().contains(*id)) {
             // Nodes with different cluster IDs are not in contact, because they ignore each other.
             let cluster_id = |replica: &Replica| replica.status()["cluster_id"].clone();
-            let data = |replica: &Replica| (replica.machine.encode(), replica.core.committed_members());
+            let data = |replica: &Replica| (replica.machine.encode(&[]), replica.core.committed_members());
             let agrees = cluster_id(member) != cluster_id(leader) || data(member) == data(leader);
             require(agrees, || format!("{id} serves other keys or members than its leader {leader_id}"))?;
         }

@@ -22,6 +22,7 @@ mod operator;
 mod settling;
 mod stage;
 mod staged;
+mod staged_forks;
 mod staged_mistakes;
 mod world;
 
@@ -32,6 +33,7 @@ use std::time::{Duration, Instant};
 
 use super::{Dice, variable};
 use crate::addons::server::Settings;
+use crate::addons::server::identity::ClusterId;
 use crate::protocol::Protocol;
 use crate::raft::Raft;
 use crate::rng::StableHasher;
@@ -97,7 +99,8 @@ fn run(seed: u64, operation: Operation, without: Without) -> Checked<World> {
     let dice = Dice(StableHasher::of(&seed).wrapping_shr(1).into());
     let settings = draw_settings(&dice, without);
     let founders = dice.pick(&[1, 2, 3, 3, 3, 3, 5]);
-    let mut world = World::new(dice, founders, settings, without);
+    let cluster_id = dice.one_in(2).then_some(ClusterId(seed));
+    let mut world = World::new(dice, founders, cluster_id, settings, without);
     let dice = &world.dice;
     let network = &mut world.network;
     network.latency = dice.millis(&[1, 5, 30]);
@@ -194,10 +197,11 @@ fn clusters_keep_their_promises_and_recover_and_the_runs_reach_every_case() {
 }
 
 #[test]
-fn after_mistakes_every_ok_is_true_and_nodes_in_contact_agree() {
+fn after_mistakes_every_ok_is_true_no_write_is_destroyed_and_nodes_in_contact_agree() {
     let stops =
         ["log differs", "has acknowledged entries", "was deleted", "truncated"].map(|stop| format!("stop: {stop}"));
-    let expected = MISTAKES.map(|mistake| format!("{mistake:?}")).into_iter().chain(stops).collect();
+    let mistakes = MISTAKES.map(|mistake| format!("{mistake:?}"));
+    let expected = mistakes.into_iter().chain(stops).chain(["kept a committed write".into()]).collect();
     run_until_reached(Operation::Careless, CARELESS_SEEDS, &expected);
 }
 
@@ -218,13 +222,14 @@ fn equal_seeds_give_equal_runs() {
 type Safeguard = (Without, Operation, &'static str);
 
 /// These are found within seconds.
-const QUICK_SAFEGUARDS: [Safeguard; 8] = [
+const QUICK_SAFEGUARDS: [Safeguard; 9] = [
     (Without::Fsync("wal"), Operation::Careful, "is damaged"),
     (Without::Mark, Operation::Careful, "without something that it has stored"),
     (Without::ClusterId, Operation::Careful, "commit"),
     (Without::PresenceCheck, Operation::Careful, "its disk does not back"),
     (Without::JoinPoint, Operation::Careful, "has joined after the entry"),
     (Without::Digests, Operation::Careless, "commits a log"),
+    (Without::Discarded, Operation::Careless, "destroys a committed write"),
     (Without::Append, Operation::Careless, "commits a log"),
     (Without::NewName, Operation::Disaster, "a write of the other cluster"),
 ];

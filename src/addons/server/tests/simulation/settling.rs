@@ -28,7 +28,7 @@ pub(super) fn check(world: &mut World, clients: &mut Clients, operator: &mut Ope
     }
     NodeSet::first(NODES).minus(members).iter().for_each(|id| world.kill(id));
     world.run_for(SECOND)?;
-    let states: BTreeSet<_> = members.iter().map(|id| world.replica(id).map(|it| it.machine.encode())).collect();
+    let states: BTreeSet<_> = members.iter().map(|id| world.replica(id).map(|it| it.machine.encode(&[]))).collect();
     require(states.len() == 1, || "the members have different stores".to_string())?;
     for core in members.iter().filter_map(|id| world.replica(id)).map(|replica| &replica.core) {
         let entries = core.commit().0 - core.snapshot().map_or(0, |snapshot| snapshot.index.0);

@@ -31,7 +31,8 @@ pub(super) fn set(nodes: &[NodeId]) -> NodeSet {
 impl Stage {
     /// Three founders, of which `leader` leads.
     pub(super) fn new(settings: Settings, without: Without, leader: NodeId) -> Stage {
-        let mut stage = Stage { world: World::new(Dice(1.into()), 3, settings, without), clients: Clients::default() };
+        let mut stage =
+            Stage { world: World::new(Dice(1.into()), 3, None, settings, without), clients: Clients::default() };
         stage.world.checker.as_mut().unwrap().ignores_join_points = without == Without::JoinPoint;
         stage.reach(leader, Goal::Leader(leader));
         stage.put(leader, "x", "old");
@@ -64,6 +65,15 @@ impl Stage {
 
     pub(super) fn get(&mut self, node: NodeId) -> Checked<ClientResult> {
         self.clients.call(&mut self.world, node, Command::Get { key: "x".into() })
+    }
+
+    pub(super) fn value_at(&mut self, id: NodeId) -> String {
+        self.get(id).unwrap().unwrap().unwrap().to_string()
+    }
+
+    pub(super) fn take_snapshot(&mut self, id: NodeId) {
+        let answer = self.world.ask(id, |replica, reply, _| replica.take_snapshot(reply));
+        assert_eq!(self.world.wait_for(answer, SECOND), Ok(Ok(None)));
     }
 
     pub(super) fn last_index(&self, id: NodeId) -> u64 {

@@ -8,7 +8,7 @@ use super::stage::{N1, N2, N3, N4, Stage, set, settings};
 use super::world::Without;
 use crate::addons::server::tests::formats::packet_of;
 use crate::addons::server::wire::{Frame, Prefix};
-use crate::addons::server::{Batch, Folder, Goal, RequestError};
+use crate::addons::server::{Batch, Goal, RequestError};
 use crate::raft::{Log, Write};
 use crate::types::{LogIndex, NodeId, NodeSet, Term};
 
@@ -29,11 +29,6 @@ impl Stage {
         self.run_until(|world| world.leader() == Some(N1));
     }
 
-    fn take_snapshot(&mut self, id: NodeId) {
-        let answer = self.world.ask(id, |replica, reply, _| replica.take_snapshot(reply));
-        assert_eq!(self.world.wait_for(answer, SECOND), Ok(Ok(None)));
-    }
-
     /// Copies n1 and n2, writes "monday", and lets n3 do `meanwhile`. Then restarts only n1 and n2, from the copies.
     fn restore_n1_and_n2(without: Without, meanwhile: impl FnOnce(&mut Stage)) -> Stage {
         let mut stage = Stage::new(settings(), without, N1);
@@ -49,10 +44,6 @@ impl Stage {
         }
         stage.restart_under_n1(&[N1, N2]);
         stage
-    }
-
-    fn value_at(&mut self, id: NodeId) -> String {
-        self.get(id).unwrap().unwrap().unwrap().to_string()
     }
 
     fn stored_log(&mut self, id: NodeId) -> Log {
@@ -116,7 +107,6 @@ fn a_follower_that_has_committed_more_than_the_leader_has_is_told_to_stop() {
     assert_eq!(stage.count_printed("n1 is telling n3 to stop"), 1);
 }
 
-/// A restart resets the commit index, after which the entries of a later term look like an ordinary conflict.
 #[test]
 fn a_restart_does_not_undo_the_stop_for_a_different_log() {
     let mut stage = Stage::new(settings(), Without::Nothing, N1);
@@ -148,12 +138,12 @@ fn two_empty_folders_do_not_overwrite_the_last_copy_of_the_log() {
     stage.world.checker = None;
     stage.world.kill(N3);
     for id in [N1, N2] {
-        stage.world.start_empty(id, 3).unwrap();
         stage.world.kill(id);
+        stage.world.create_folder(id, 3, None);
         // A rejected pre-vote can teach them n3's term. Their entries then look like an ordinary conflict.
         let (mut storage, _) = stage.world.node(id).folder.open(id, 3).unwrap();
         let writes = vec![Write::TermAndVote { term: Term(5), vote: None }];
-        storage.store(&Batch { facts: None, writes }, Instant::now()).unwrap();
+        storage.store(&Batch { writes, ..Batch::default() }, Instant::now()).unwrap();
     }
     let log = stage.stored_log(N3);
     stage.restart_under_n1(&ALL);
@@ -226,21 +216,4 @@ fn a_node_that_knows_no_members_does_not_take_everybody_for_removed() {
     stage.world.join(N4).unwrap();
     let answer = Goal::Removed(N2).answer(&stage.world.replica(N4).unwrap().core);
     assert_eq!(answer, Some(Err(RequestError::Unavailable)));
-}
-
-#[test]
-fn a_founder_remembers_across_snapshots_whether_the_members_have_ever_changed() {
-    let mut stage = Stage::new(settings(), Without::Nothing, N1);
-    let first_members_after_restart = |stage: &mut Stage| {
-        stage.take_snapshot(N1);
-        stage.world.cut_power(N1);
-        stage.world.start(N1).unwrap();
-        assert!(stage.world.node(N1).folder.read("snapshot").is_ok());
-        stage.world.replica(N1).unwrap().first_members()
-    };
-    assert_eq!(first_members_after_restart(&mut stage), Some(NodeSet::first(3)));
-    stage.world.join(N4).unwrap();
-    stage.reach(N1, Goal::Learner(N4));
-    stage.reach(N1, Goal::Removed(N4));
-    assert_eq!(first_members_after_restart(&mut stage), None);
 }

@@ -2,17 +2,19 @@
 
 use std::borrow::BorrowMut;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use tokio::sync::oneshot::{self, error::TryRecvError};
 
-use super::checker::{Checker, check_size};
-use super::histories::Histories;
+use super::checker::{Checker, check_size, require};
+use super::histories::{Digest, Histories};
 use super::network::Network;
 use super::{Checked, MILLISECOND, NODES};
-use crate::addons::server::identity::Facts;
+use crate::addons::server::identity::{ClusterId, Facts};
 use crate::addons::server::joining::JoinPoint;
 use crate::addons::server::snapshots::{SnapshotJob, TakenSnapshot};
+use crate::addons::server::storage::Contents;
 use crate::addons::server::tests::Dice;
 use crate::addons::server::tests::folder::{CLUSTER, Memory};
 use crate::addons::server::tests::formats::NO_DIGESTS;
@@ -45,6 +47,8 @@ pub(super) enum Without {
     PresenceCheck,
     AgeOfGoals,
     Digests,
+    /// The logs that a node keeps before a leader replaces their entries.
+    Discarded,
     /// A recovered cluster gets a new ID, but keeps its name. The former nodes know no ID, as with release 0.1.2.
     NewName,
     /// The log is opened without `O_APPEND`.
@@ -88,8 +92,6 @@ pub(super) struct Node {
     pub folder: Memory,
     /// An earlier state of it, at the latest from before the last start.
     pub backup: Memory,
-    /// For an empty folder. Zero stands for `--join`.
-    pub founders: u8,
     pub process: Option<Process>,
     /// Counts the starts, so that no event of an earlier process happens to this one.
     starts: u64,
@@ -157,14 +159,20 @@ pub(super) struct World {
 }
 
 impl World {
-    /// The founders run, and the other machines are idle.
-    pub(super) fn new(dice: Dice, founders: u8, settings: Settings, without: Without) -> World {
+    /// The founders run, and the other machines are idle. They have a `cluster_id` if `init` has created them, and
+    /// none if `cluster` has.
+    pub(super) fn new(
+        dice: Dice,
+        founders: u8,
+        cluster_id: Option<ClusterId>,
+        settings: Settings,
+        without: Without,
+    ) -> World {
         // A clock that is frozen falls behind, and must not begin before its epoch.
         let clock = Instant::now() + Duration::from_secs(3600);
         let node = |_| Node {
             folder: empty_folder(without),
             backup: empty_folder(without),
-            founders,
             process: None,
             starts: 0,
             stopped: None,
@@ -197,6 +205,7 @@ impl World {
             printed: Vec::new(),
             reached: BTreeSet::new(),
         };
+        NodeId::all(founders).for_each(|id| world.create_folder(id, founders, cluster_id));
         NodeId::all(founders).for_each(|id| world.start(id).unwrap());
         world
     }
@@ -233,7 +242,7 @@ impl World {
             node.folder = node.folder.with("synced", None);
         }
         let cluster = if node.is_former { CLUSTER } else { &self.cluster };
-        let (mut storage, warning) = match node.folder.open_in(cluster, id, node.founders) {
+        let (mut storage, warning) = match Storage::open(Arc::new(node.folder.clone()), id, cluster) {
             Ok(opened) => opened,
             Err(why) => return self.stop(id, why),
         };
@@ -285,21 +294,23 @@ impl World {
         }
     }
 
-    /// Starts a node with `--join` and an empty folder.
+    /// Starts a node from a directory that was just prepared for joining.
     pub(super) fn join(&mut self, id: NodeId) -> Checked {
-        self.start_empty(id, 0)
+        self.create_folder(id, 0, None);
+        self.start(id)
     }
 
-    pub(super) fn start_empty(&mut self, id: NodeId, founders: u8) -> Checked {
+    /// Gives the machine the directory of a node that has never run. Zero `founders` stand for `--join`.
+    pub(super) fn create_folder(&mut self, id: NodeId, founders: u8, cluster_id: Option<ClusterId>) {
         let node = &mut self.nodes[id.index()];
         node.folder = empty_folder(self.without);
-        node.founders = founders;
+        node.folder.create_for(&self.cluster, id, founders, cluster_id);
         node.is_lost = false;
         node.is_foreign = false;
         if let Some(checker) = &mut self.checker {
             checker.joined(id);
+            checker.stored(id, &Contents::of_stopped_node(&node.folder).ok().unwrap().disk);
         }
-        self.start(id)
     }
 
     /// A request of a client or an operator. If the node is down, the answer never comes.
@@ -377,8 +388,12 @@ impl World {
         }
         // A real node takes all inputs that are ready before it advances.
         let is_batched = !matches!(event, Event::Wake) && self.dice.one_in(4);
+        let write_at_stake = if let Event::Store(..) = event { self.last_committed_write(id) } else { None };
         if let Err(why) = self.handle(id, event) {
             return self.stop(id, why);
+        }
+        if let Some(write) = write_at_stake {
+            self.check_still_has(id, write)?;
         }
         self.observe(id)?;
         if is_batched {
@@ -386,6 +401,28 @@ impl World {
             return Ok(());
         }
         self.advance(id)
+    }
+
+    /// In a run with mistakes, the last write on the node's disk that any side of a fork has committed.
+    fn last_committed_write(&self, id: NodeId) -> Option<Digest> {
+        let log = self.nodes[id.index()].process.as_ref()?.storage.disk.log();
+        self.histories.as_ref()?.committed_writes(log).next()
+    }
+
+    /// The node's log must still have `write`, and with it all earlier ones. Otherwise `recover` must find it in a
+    /// discarded log.
+    fn check_still_has(&mut self, id: NodeId, write: Digest) -> Checked {
+        let node = &self.nodes[id.index()];
+        let histories = self.histories.as_ref().unwrap();
+        let has_write = |disk: &Disk| histories.committed_writes(disk.log()).any(|other| other == write);
+        if has_write(&node.process.as_ref().unwrap().storage.disk) {
+            return Ok(());
+        }
+        let discarded = if self.without == Without::Discarded { Vec::new() } else { node.folder.discarded() };
+        let mut readable = discarded.iter().filter_map(|folder| Contents::of_stopped_node(folder).ok());
+        let is_kept = readable.any(|contents| contents.damage.is_none() && has_write(&contents.disk));
+        self.reach("kept a committed write");
+        require(is_kept, || format!("{id} destroys a committed write"))
     }
 
     /// Returns why the node stops.
@@ -409,6 +446,7 @@ impl World {
                     checker.storing(id, &batch.writes);
                 }
                 let flushed = Flushed { receipts: process.storage.store(&batch, now)?, took: now - began };
+                self.printed.append(&mut process.storage.notices);
                 let disk = &process.storage.disk;
                 let is_stored = !node.is_tampered_with || would_recover(&node.folder, id, disk);
                 if is_stored && let Some(checker) = checker {
@@ -473,7 +511,9 @@ impl World {
             self.schedule(id, next - now, Event::Wake);
         }
         if let Some(batch) = batch {
-            self.schedule(id, sync_time, Event::Store(batch, now));
+            // The commit index alone needs no fsync.
+            let needs_sync = batch.facts.is_some() || !batch.writes.is_empty();
+            self.schedule(id, if needs_sync { sync_time } else { Duration::ZERO }, Event::Store(batch, now));
         }
         if let Some(job) = output.snapshot {
             self.schedule(id, self.dice.millis(&[1, 20, 300]), Event::Snapshot(job));
