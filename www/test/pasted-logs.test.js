@@ -43,20 +43,9 @@ test('a note names each line that gives no log, or several', () => {
   const notes = [
     ['Exercise 3\n# a comment\nS1: 1\n---\nS2: 1', [`1: ${skipped}`, `2: ${skipped}`, `4: ${skipped}`]],
     ['1 / 2 / 3', ['1: this line is read as the logs of 3 servers']],
-    ['1 1\n\n1\n\n', ['2: skipped: write `-` for an empty log']],
+    ['\n1 1\n1\n\n', []],
     ['S1: 1 1\n\nS2: 1', []],
     ['S1\n1 1', ['1: this is taken for the name of the log in line 2']],
   ];
   for (const [text, expected] of notes) assert.deepEqual(problemsOf(text, 'note'), expected, text);
-});
-
-test('without names, a first row that counts up stays a log, and a remark says so', () => {
-  assert.equal(written(wasm.read_logs('1 2 3\n1 2').logs), '1 2 3 / 1 2');
-  assert.match(problemsOf('1 2 3\n1 2', 'note').join(), /^1: this line is read as a log/);
-  assert.match(problemsOf('1 2 3 4\n1 1 2', 'warning').join(), /^1: this line is read as a log/);
-});
-
-test('an unknown heading or a total among the servers gets a warning', () => {
-  assert.match(problemsOf('Rechner,1,2\nS1,1,2\nS2,1', 'warning').join(), /^1: `Rechner` is read as a server/);
-  assert.match(problemsOf('S1,1,1\nS2,1\nTotal,2,2', 'warning').join(), /^3: `Total` is read as a server/);
 });

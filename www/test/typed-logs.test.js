@@ -102,8 +102,9 @@ test('an error names its line, and leaves no scenario', () => {
     ['n1: 1\nn2: 9007199254740993', /^2: .* is not a term/],
     ['n1: 1\nn3: 1', /^2: server 2 has no line/],
     ['n1: 1\nN1: 1', /^2: line 1 is also named/],
-    ['n1: 1\nS1: 1', /^2: server 1 has two lines/],
-    ['\t1\t1\t3\nS1\t1\t1\t2', /^1: this line names no server/],
+    ['n1: 1\nn01: 1', /^2: server 1 has two lines/],
+    ['\t1\t1\t3\nS1\t1\t1\t2', /^1: entry 1 is missing/],
+    ['1\t1\t3\nS1\t1\t1\t2', /^1: this line names no server/],
     [ten, /^10: too many servers/],
     ['n1: 1\n'.repeat(100_000), /^1: this text is too long/],
   ];
@@ -119,9 +120,8 @@ test('every wrong line is reported at once', () => {
   assert.deepEqual(lines, [1, 3]);
 });
 
-test('terms without spaces and impossible states get a warning, and can still start', () => {
+test('roles and impossible states get a warning, and can still start', () => {
   const warnings = [
-    ['n1: 1\nn2: 112\nn3: 1', /^2: .*112/],
     ['S2 (crashed): 1\nS1: 1', /^1: `S2 crashed` is only a name/],
     ['n1: 1 2 3\nn2: 1 1 3\nn3: 1', /^[12]: .*Log Matching/],
   ];
@@ -149,7 +149,8 @@ test('a run starts still, with a caption and a notice of its inferred terms in e
 
 test('the dialog opens with the current logs, even if they are longer than a view', async () => {
   const long = `n1: ${'1 '.repeat(MAX_ENTRIES - 1)}2\nn2: ${'1 '.repeat(30)}1\nn3: `;
-  for (const text of [WHO_CAN_WIN, long]) assert.deepEqual(writeCurrentLogs((await openTyped(text)).session), { text });
+  for (const text of [WHO_CAN_WIN, long, 'n1: t12\nn2: 1'])
+    assert.deepEqual(writeCurrentLogs((await openTyped(text)).session), { text });
 });
 
 test('the dialog says why it shows no current entry, and its text is valid', async () => {

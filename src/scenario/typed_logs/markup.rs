@@ -1,15 +1,17 @@
 //! Removes from a line what only formats it: comments, bullets, rules, Markdown, LaTeX and the types of literals.
 
-use super::words::{has_digit, has_letter, is_number, is_one_of};
+use super::words::{SEPARATORS, has_digit, has_letter, is_number, is_one_of};
 
 /// Other spellings of the few characters that the later steps know.
-const SPELLINGS: [(&str, &str); 18] = [
+const SPELLINGS: [(&str, &str); 22] = [
     // Slides and word processors have line breaks that a text field shows within one line.
     ("\u{b}", " / "),
     ("\u{2028}", " / "),
     ("\u{feff}", ""),
-    ("：", ":"),
-    ("，", ","),
+    ("\u{200b}", " "),
+    ("、", ","),
+    ("【", "["),
+    ("】", "]"),
     ("“", "\""),
     ("”", "\""),
     ("│", "|"),
@@ -18,8 +20,11 @@ const SPELLINGS: [(&str, &str); 18] = [
     ("<<", "["),
     (">>", "]"),
     (":=", "="),
-    ("**", ""),
-    ("`", ""),
+    ("**", " "),
+    ("`", " "),
+    // An empty cell of a CSV file. Elsewhere, two quotes may be a ditto mark.
+    (",\"\"", ",-"),
+    (";\"\"", ";-"),
     ("vec!", ""),
     ("map[string]", ""),
     ("map[int]", ""),
@@ -29,7 +34,8 @@ const RULE_SIGNS: [&str; 9] = ["---", "===", "─", ":-", "-:", "|-", "-|", "+-"
 const BULLETS: [char; 6] = ['-', '*', '•', '◦', '▪', '–'];
 
 /// LaTeX commands that are removed with all their arguments.
-const LAYOUT_COMMANDS: &str = "begin end hline cline toprule midrule bottomrule cellcolor rowcolor color caption label";
+const LAYOUT_COMMANDS: &str =
+    "begin end centering small hline cline toprule midrule bottomrule cellcolor rowcolor color caption label";
 /// LaTeX commands whose argument stays. Any other command stays whole, so that it is reported if it stands in a log.
 const STYLE_COMMANDS: &str = "textbf textit texttt text emph mathbf mathrm bf underline fbox boxed";
 
@@ -39,14 +45,28 @@ pub(super) fn strip(line: &str) -> String {
     if is_rule(line) || is_fence {
         return String::new();
     }
-    let mut text = without_comment(line).to_string();
+    // A wide parenthesis includes the space after it.
+    let line: String = line.replace('）', ") ").chars().map(to_half_width).collect();
+    let mut text = without_comment(&line).trim_end_matches([' ', '\u{b}', '\u{2028}']).to_string();
     if text.contains(['\\', '&', '$']) {
         text = without_latex(&text);
     }
     for (other, usual) in SPELLINGS {
         text = text.replace(other, usual);
     }
-    without_list_marker(&without_go_types(&text))
+    without_list_marker(without_period(&without_go_types(&text)))
+}
+
+/// Chinese input methods type a wide form of each ASCII character.
+fn to_half_width(c: char) -> char {
+    let ascii = u32::from(c).checked_sub(u32::from('！') - u32::from('!')).and_then(char::from_u32);
+    ascii.filter(char::is_ascii_graphic).unwrap_or(c)
+}
+
+/// Removes the period that ends a log as if it were a sentence. A lone `2.` is the number of an item instead.
+fn without_period(line: &str) -> &str {
+    let log = line.strip_suffix(['.', '。']).filter(|rest| rest.ends_with(char::is_numeric) && !is_number(rest.trim()));
+    log.unwrap_or(line)
 }
 
 pub(super) fn is_rule(line: &str) -> bool {
@@ -58,7 +78,7 @@ fn without_comment(line: &str) -> &str {
         let (before, rest) = line.split_at(at);
         let begins_comment = match sign {
             '#' => !is_number_sign(before, &rest[1..]),
-            '%' => !before.ends_with(|c: char| c.is_ascii_digit()),
+            '%' => before.trim().is_empty() || before.contains('\\'),
             // `1 // 3` and `S1: 1 // S2: 3` go on with a log.
             '/' => rest.starts_with("//") && (before.trim().is_empty() || (has_letter(rest) && !rest.contains(':'))),
             _ => false,
@@ -70,11 +90,12 @@ fn without_comment(line: &str) -> &str {
     line
 }
 
-/// Whether a `#` between these texts is part of a name, as in `Node #2`.
+/// Whether a `#` between these texts is part of a name, as in `Node #2`, or the corner of a table.
 fn is_number_sign(before: &str, after: &str) -> bool {
     let is_in_name = !has_digit(before) && !before.contains(':');
     let number = if has_letter(before) { after.trim_start() } else { after };
-    is_in_name && number.starts_with(|c: char| c.is_ascii_digit())
+    let is_corner = after.trim_start_matches(' ').starts_with(SEPARATORS);
+    is_in_name && (is_corner || number.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 fn without_latex(line: &str) -> String {
@@ -98,7 +119,7 @@ fn without_latex(line: &str) -> String {
             }
         }
         if !text.trim().is_empty() {
-            rows.push(text.replace('&', "|").replace("_{", "").replace(['$', '{', '}'], " "));
+            rows.push(text.replace('&', "|").replace("_{", "_").replace(['$', '{', '}'], " "));
         }
     }
     rows.join(" / ")
@@ -149,6 +170,6 @@ fn without_list_marker(line: &str) -> String {
     if !is_number(number) || item.is_empty() || item.starts_with('(') {
         return line.to_string();
     }
-    let has_name = item.starts_with(char::is_alphabetic) && has_digit(item);
+    let has_name = item.starts_with(char::is_alphabetic) && item.contains([':', '=', ' ', '\t']);
     if has_name { item.to_string() } else { format!("{number}: {item}") }
 }

@@ -1,18 +1,22 @@
 //! Turns logs as people type or paste them, a line per server such as `n1: 1 1 2` or `S1 1,1,2`, into a scenario.
 //!
-//! The text passes through `markup`, `pieces`, `row` and `table`. What can be read in two ways is an error, and each
-//! line that gives no log gets a note. `www/test/pasted-logs.test.js` has the examples.
+//! `markup` and `pieces` cut the text into pieces. Each is a `heading`, or a `row` with a `name` and `terms`, and `table`
+//! compares the rows. The grammar is closed: whatever it doesn't know, or could read in two ways, is an error that
+//! quotes it. `www/test/pasted-logs.js` has the examples.
 
+mod heading;
 mod markup;
+mod name;
 mod pieces;
 mod row;
 mod table;
+mod terms;
 mod words;
 
 use serde::Serialize;
 
 use self::row::Row;
-use self::words::SEPARATORS;
+use self::words::is_gap;
 use crate::playground::settings::{InferredTerms, Settings};
 use crate::playground::{card, impossible_states, inferred_terms};
 use crate::reachability::{self, log_text};
@@ -61,11 +65,13 @@ impl TypedLogs {
             return logs;
         }
         let text = &text.replace("\r\n", "\n").replace('\r', "\n");
-        let mut rows = logs.find_servers(text, pieces::cut(text).iter().filter_map(Row::new).collect());
+        let (mut rows, heading) = logs.read_rows(text);
         logs.check_count(&mut rows);
+        // A row that is missing because of an error would make the others look wrong.
+        if !logs.has_error() {
+            logs.check_rows(text, &rows, heading);
+        }
         logs.account_for_lines(text, &rows);
-        logs.check_terms(&rows);
-        logs.check_names(&rows);
         if !logs.has_error() {
             logs.put_in_order(&mut rows);
         }
@@ -100,66 +106,38 @@ impl TypedLogs {
             return;
         }
         let explained: Vec<usize> = self.problems.iter().map(|problem| problem.line).collect();
-        let has_names = rows.iter().any(|row| !row.name.is_empty());
         for (line, typed) in (1..).zip(text.lines()) {
             let log_count = rows.iter().filter(|row| row.lines.contains(&line)).count();
-            let is_between_logs = rows[0].line() < line && rows.iter().any(|row| row.line() > line);
             let is_skipped = log_count == 0 && !explained.contains(&line);
-            let is_blank = typed.trim_matches(|c: char| c.is_whitespace() || SEPARATORS.contains(&c)).is_empty();
+            let is_blank = typed.chars().all(is_gap);
             if log_count > 1 {
                 self.report(line, Severity::Note, format!("this line is read as the logs of {log_count} servers"));
             } else if is_skipped && !is_blank {
                 self.report(line, Severity::Note, "skipped as a heading or markup");
-            } else if is_skipped && is_between_logs && !has_names {
-                self.report(line, Severity::Note, "skipped: write `-` for an empty log");
-            }
-        }
-    }
-
-    fn check_terms(&mut self, rows: &[Row]) {
-        for row in rows {
-            let Err(why) = row.terms() else { continue };
-            let may_be_numbered = row.name.is_empty() && !row.log.contains(['[', '(', '/']);
-            let hint = if may_be_numbered { " (if the line begins with a server's number, add a colon)" } else { "" };
-            self.report(row.line(), Severity::Error, why + hint);
-        }
-    }
-
-    fn check_names(&mut self, rows: &[Row]) {
-        let has_names = rows.iter().any(|row| !row.name.is_empty());
-        for (position, row) in rows.iter().enumerate().filter(|_| has_names) {
-            let namesake = rows[..position].iter().find(|earlier| earlier.name.eq_ignore_ascii_case(&row.name));
-            if row.name.is_empty() {
-                let why =
-                    "this line names no server: begin it with a name such as `n1:`, or remove it if it is a heading";
-                self.report(row.line(), Severity::Error, why);
-            } else if let Some(earlier) = namesake {
-                let why = format!(
-                    "line {} is also named `{}`: give each server its own name, followed by a colon",
-                    earlier.line(),
-                    excerpt(&earlier.name)
-                );
-                self.report(row.line(), Severity::Error, why);
             }
         }
     }
 
     /// Sorts the rows by the numbers in their names, if all have one from 1 on. Otherwise their order stays.
     fn put_in_order(&mut self, rows: &mut [Row]) {
-        if rows.iter().any(|row| row.number().is_none()) {
-            for (id, row) in (1..).map(NodeId).zip(&*rows).filter(|(_, row)| !row.name.is_empty()) {
-                self.report(row.line(), Severity::Note, format!("`{}` becomes {id}", excerpt(&row.name)));
+        let are_numbered = rows.iter().all(|row| row.number().is_some());
+        for (id, row) in (1..).map(NodeId).zip(&*rows) {
+            let Some(name) = &row.name else { continue };
+            let typed = excerpt(&name.text);
+            if name.has_remark {
+                let why = format!(
+                    "`{typed}` is only a name: every server starts as a running follower, and you can crash it afterward"
+                );
+                self.report(row.line(), Severity::Warning, why);
             }
+            if !are_numbered {
+                self.report(row.line(), Severity::Note, format!("`{typed}` becomes {id}"));
+            }
+        }
+        if !are_numbered {
             return;
         }
 
-        for row in rows.iter().filter(|row| row.has_remark()) {
-            let why = format!(
-                "`{}` is only a name: every server starts as a running follower, and you can crash it afterward",
-                excerpt(&row.name)
-            );
-            self.report(row.line(), Severity::Warning, why);
-        }
         rows.sort_by_key(Row::number);
         if let Some((expected, row)) = (1..).zip(&*rows).find(|(expected, row)| row.number() != Some(*expected)) {
             let why = if row.number() > Some(expected) {
@@ -172,7 +150,7 @@ impl TypedLogs {
     }
 
     fn make_scenario(&mut self, rows: &[Row]) {
-        let logs: Vec<Vec<u64>> = rows.iter().map(|row| row.terms().unwrap_or_default()).collect();
+        let logs: Vec<Vec<u64>> = rows.iter().map(|row| row.terms.clone()).collect();
         let texts: Vec<String> = logs.iter().map(|terms| log_text(terms)).collect();
         let mut settings = Settings::default();
         let mut set = |logs: &mut TypedLogs, line, name: &str, value: &str| {
@@ -184,15 +162,17 @@ impl TypedLogs {
         for (id, row) in (1..).map(NodeId).zip(rows) {
             set(self, row.line(), &format!("given.{id}.log"), &texts[id.index()]);
         }
+        for (row, log) in rows.iter().zip(&texts) {
+            // The figures of the paper show a log as a row of digits, such as `112`.
+            if input_warnings::in_log(log, &settings.environment).is_some() && !row.log.contains(['t', 'T']) {
+                let why = format!("`{log}` may be several terms or one: put spaces between them, or write `t{log}`");
+                self.report(row.line(), Severity::Error, why);
+            }
+        }
         if self.has_error() {
             return;
         }
 
-        for (row, log) in rows.iter().zip(&texts) {
-            if let Some(why) = input_warnings::in_log(log, &settings.environment) {
-                self.report(row.line(), Severity::Warning, why);
-            }
-        }
         for (id, why) in impossible_states(&settings) {
             self.report(rows[id.index()].line(), Severity::Warning, why);
         }

@@ -4,7 +4,8 @@
 use std::ops::RangeInclusive;
 
 use super::markup;
-use super::words::{CLOSING, OPENING, has_digit, has_letter, is_server_name, numbers_in};
+use super::name::is_server_name;
+use super::words::{CLOSING, OPENING, has_digit, has_letter, is_gap, numbers_in};
 
 pub(super) struct Piece {
     pub(super) lines: RangeInclusive<usize>,
@@ -69,7 +70,9 @@ fn has_slash_between_logs(line: &str) -> bool {
         .any(|three| three[1] == b'/' && !three[0].is_ascii_whitespace() && three[2].is_ascii_alphanumeric());
     // In `Server / index`, the corner of a table, no log ends before the slash.
     let follows_log = line.rsplit_once('/').is_some_and(|(before, _)| has_digit(before) || !has_letter(line));
-    follows_log && !has_pair
+    // A slash at either end may or may not stand for an empty log.
+    let is_at_end = line.trim_start().starts_with('/') || line.trim_end().ends_with('/');
+    follows_log && !has_pair && !is_at_end
 }
 
 /// Splits `logs = [[1], [1, 2]]` or `{"S1": [1], "S2": [1, 2]}` after each inner list. `None` if the line is not such a
@@ -80,11 +83,11 @@ fn split_lists(line: &str) -> Option<Vec<&str>> {
     let mut lists = Vec::new();
     while let Some(end) = end_of_first_list(rest) {
         let (list, after) = rest.split_at(end);
-        lists.push(list);
+        lists.push(list.trim_start_matches(is_gap));
         rest = after;
     }
     let (first, later) = lists.split_first()?;
-    if rest.chars().any(char::is_alphanumeric) {
+    if !rest.chars().all(|c| is_gap(c) || CLOSING.contains(&c)) {
         return None;
     }
 
@@ -92,7 +95,8 @@ fn split_lists(line: &str) -> Option<Vec<&str>> {
     if is_named(first) {
         return later.iter().all(|list| is_named(list)).then_some(lists);
     }
-    let are_boxes = inside.is_none() && !line.contains(',') && lists.iter().all(|list| numbers_in(list).len() <= 1);
+    let has_outer_list = inside.is_some() || rest.contains(CLOSING);
+    let are_boxes = !has_outer_list && !line.contains(',') && lists.iter().all(|list| numbers_in(list).len() <= 1);
     let may_be_pairs = !later.is_empty() && lists.iter().all(|list| numbers_in(list).len() == 2);
     if are_boxes {
         // `[1] [1] [2]` draws the entries of one log.
@@ -124,6 +128,8 @@ fn end_of_first_list(text: &str) -> Option<usize> {
 
 /// Splits `S1: 1 1; S2: 1` before each name.
 fn split_before_names(line: &str) -> Vec<&str> {
+    let inside_map = line.trim().strip_prefix('{').and_then(|rest| rest.strip_suffix('}'));
+    let line = inside_map.filter(|inside| inside.contains(':')).unwrap_or(line);
     let mut parts = Vec::new();
     let mut start = 0;
     let mut end = 0;

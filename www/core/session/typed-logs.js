@@ -40,6 +40,13 @@ function readTerms(session) {
 }
 
 /**
+ * A lone `12` could also mean `1 2`, so it becomes `t12`.
+ *
+ * @param {number[]} terms
+ */
+const writeLog = (terms) => (terms.length === 1 && terms[0] > 9 ? `t${terms[0]}` : terms.join(' '));
+
+/**
  * The logs of the current moment, or an example if they can't be written in full.
  *
  * @param {Session} session
@@ -52,7 +59,7 @@ export function writeCurrentLogs(session) {
   const logs = lastSlot <= MAX_ENTRIES ? readTerms(session) : undefined;
   if (!logs) return { text: EXAMPLE, remark: 'tooLong' };
 
-  const text = nodes.map(({ id }, at) => `${id}: ${logs[at].join(' ')}`).join('\n');
+  const text = nodes.map(({ id }, at) => `${id}: ${writeLog(logs[at])}`).join('\n');
   return lastSlot === 0 ? { text, remark: 'empty' } : { text };
 }
 
