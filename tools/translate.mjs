@@ -8,7 +8,7 @@ import { LOCALES, TRANSLATIONS } from './shared/languages.mjs';
 import { loadSimulation } from './shared/simulation.mjs';
 import { readArchive, updateArchive } from './translations/archive.mjs';
 import { findCatalogModules, readMessages } from './translations/catalog-modules.mjs';
-import { findDropped, mergeEntries } from './translations/merge.mjs';
+import { mergeEntries } from './translations/merge.mjs';
 import { poName, readEntries, writeEntries } from './translations/po-files.mjs';
 import { EXTRACTED_CATALOGS, readTemplate, writeTemplates } from './translations/templates.mjs';
 import { isTranslated, readTranslations } from './translations/translations.mjs';
@@ -42,13 +42,14 @@ function readTag(typed) {
  * @returns {Progress}
  */
 function updateCatalog(tag, catalog, messages) {
-  const earlier = readEntries(tag, catalog);
-  const entries = mergeEntries(messages, earlier);
-  writeEntries(tag, catalog, entries);
+  const { entries, unused } = mergeEntries(messages, readEntries(tag, catalog));
+  writeEntries(tag, catalog, [...entries, ...unused.map((entry) => ({ ...entry, isObsolete: true }))]);
 
   // If an extractor has overlooked a message, this is the only sign of it.
-  const dropped = findDropped(earlier, entries).join(', ');
-  if (dropped) console.log(`Removed from ${poName(tag, catalog)}, because their English is gone: ${dropped}`);
+  const gone = unused.filter(({ isObsolete }) => !isObsolete).map(({ key, english }) => key ?? `"${english}"`);
+  if (gone.length > 0) {
+    console.log(`${poName(tag, catalog)} keeps these after #~, because their English is gone: ${gone.join(', ')}`);
+  }
 
   const translated = entries.filter(isTranslated).length;
   const missing = entries.filter(({ translation }) => translation === '').length;

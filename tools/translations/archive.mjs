@@ -1,58 +1,92 @@
 // Saved files, links and rooms have their own copy of a story, which keeps its wording in later releases. gettext
 // forgets a sentence once it is reworded, so its translation moves to archive.po, which only grows.
-import { ICU_FLAG, readEntries, writeEntries } from './po-files.mjs';
+//
+// gettext's tools drop the flags that they don't know, and mark all that a template lacks as obsolete. So neither has
+// a meaning here.
+import { poName, readCommittedEntries, readEntries, writeEntries } from './po-files.mjs';
 import { readTemplate } from './templates.mjs';
-import { isTranslated, readTranslations } from './translations.mjs';
+import { checkWordings, identityOf, isTranslated } from './translations.mjs';
 
 /** @import { Wording } from './compile.mjs' */
 /** @import { Entry } from './po-files.mjs' */
 
 const ARCHIVE = 'archive';
+/** The catalog of the sentences that the playground generates, and their `msgctxt` in the archive. */
+const GENERATED = 'generated';
 /** The catalogs whose English users can store. */
-const STORABLE = ['stories', 'generated'];
+const STORABLE = ['stories', GENERATED];
+
+/** A placeholder settles it too, because as a story's sentence it would never match. @param {Entry} entry */
+const isGenerated = ({ key, english }) => key === GENERATED || /\{\w+\}/.test(english);
+
+/** @param {string[]} catalogs */
+const englishOf = (catalogs) => new Set(catalogs.flatMap(readTemplate).map(({ english }) => english));
 
 /**
  * The archive, and the translations that it will get because their English is gone.
  *
  * @param {string} tag
+ * @param {typeof readEntries} [read]
  * @returns {Entry[]}
  */
-function readFormerEntries(tag) {
-  const entries = new Map(readEntries(tag, ARCHIVE).map((entry) => [entry.english, entry]));
+function readFormerEntries(tag, read = readEntries) {
+  const entries = read(tag, ARCHIVE);
+  const archived = new Set(entries.map(identityOf));
   for (const catalog of STORABLE) {
-    const current = new Set(readTemplate(catalog).map(({ english }) => english));
-    for (const entry of readEntries(tag, catalog)) {
-      if (isTranslated(entry) && !current.has(entry.english)) entries.set(entry.english, entry);
+    const current = englishOf([catalog]);
+    for (const entry of read(tag, catalog)) {
+      if (!isTranslated(entry) || current.has(entry.english)) continue;
+      const former = { ...entry, key: catalog === GENERATED ? GENERATED : undefined };
+      // What the archive has stays, because a translator may have corrected it there.
+      if (!archived.has(identityOf(former))) entries.push(former);
+      archived.add(identityOf(former));
     }
   }
-  return [...entries.values()];
+  return entries.map((entry) => ({ ...entry, isObsolete: false }));
 }
 
 /**
  * @param {string} tag
  * @returns {Wording[]} a plain message is a sentence of a story, and any other one is a generated sentence
- * @throws {Error} that lists the invalid translations in archive.po
+ * @throws {Error} that lists the invalid and the unfinished translations in archive.po
  */
 export function readArchive(tag) {
-  const wordings = readFormerEntries(tag)
-    .filter(isTranslated)
-    .map(({ english, translation, flags }) => ({
-      message: { english, isPlain: !flags.includes(ICU_FLAG) },
-      text: translation,
-    }));
+  const entries = readFormerEntries(tag);
+  const current = englishOf(STORABLE);
+  const unfinished = entries.filter((entry) => !isTranslated(entry) && !current.has(entry.english));
+  if (unfinished.length > 0) {
+    const problem = 'stored stories would lose this translation. Fill it in, and remove "fuzzy".';
+    throw new Error(
+      unfinished.map(({ english }) => `${poName(tag, ARCHIVE)}, msgid "${english}": ${problem}`).join('\n'),
+    );
+  }
 
-  // Only for its checks, because a translator who corrects a word may edit this file, too.
-  const messages = wordings.map(({ message }) => message);
-  readTranslations(tag, ARCHIVE, messages);
+  const wordings = entries.filter(isTranslated).map((entry) => ({
+    message: { english: entry.english, isPlain: !isGenerated(entry) },
+    text: entry.translation,
+  }));
+  checkWordings(tag, ARCHIVE, wordings);
   return wordings;
 }
 
 /**
- * Call this before an update removes any entry.
+ * Call this before an update rewords any entry.
  *
  * @param {string} tag
+ * @throws {Error} if a former sentence has vanished since the last commit, as after a fuzzy match of `msgmerge`
  */
 export function updateArchive(tag) {
   const entries = readFormerEntries(tag);
+  const kept = new Set(entries.map(({ english }) => english));
+  const current = englishOf(STORABLE);
+  const lost = readFormerEntries(tag, readCommittedEntries).filter(
+    (entry) => isTranslated(entry) && !kept.has(entry.english) && !current.has(entry.english),
+  );
+  if (lost.length > 0) {
+    const asPo = (/** @type {Entry} */ { key, english, translation }) =>
+      `${key ? `msgctxt "${key}"\n` : ''}msgid ${JSON.stringify(english)}\nmsgstr ${JSON.stringify(translation)}`;
+    const problem = 'stored stories would lose translations that the last commit has';
+    throw new Error(`${problem}. Add these entries to ${poName(tag, ARCHIVE)}:\n${lost.map(asPo).join('\n\n')}`);
+  }
   if (entries.length > 0) writeEntries(tag, ARCHIVE, entries);
 }

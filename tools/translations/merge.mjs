@@ -1,11 +1,22 @@
-// Brings the entries of a PO file up to date with today's English, as gettext's msgmerge does.
-import { ICU_FLAG } from './po-files.mjs';
+// Brings the entries of a PO file up to date with today's English, as gettext's msgmerge does. Whatever a
+// translator wrote stays in the file.
 import { identityOf } from './translations.mjs';
 
 /** @import { Entry, Message } from './po-files.mjs' */
 
 /** The share of their words that two sentences must have in common to count as the same one, reworded. */
 const MIN_SIMILARITY = 0.5;
+
+const ICU_FLAG = 'icu-message-format';
+const ANY_PLACEHOLDERS_FLAG = 'icu-flags:-extra:-missing';
+/** An update sets these. All others are the translator's, such as Weblate's `ignore-same`. */
+const OWN_FLAGS = ['fuzzy', ICU_FLAG, ANY_PLACEHOLDERS_FLAG];
+
+/** @param {Entry} entry */
+const translatorFlagsOf = ({ flags }) => flags.filter((flag) => !OWN_FLAGS.includes(flag));
+
+/** @param {Entry} entry */
+const hasWork = (entry) => Boolean(entry.translation || entry.comment) || translatorFlagsOf(entry).length > 0;
 
 /** @param {string} text */
 const wordsOf = (text) => new Set(text.toLowerCase().match(/\w+/g));
@@ -40,11 +51,10 @@ function findPredecessor({ key, english }, outdated) {
  *
  * @param {Message} message
  */
-function formatFlags({ key, english, values, isPlain }) {
+function formatFlags({ english, values, isPlain }) {
   if (isPlain) return [];
-  if (values) return [ICU_FLAG, 'icu-flags:-extra:-missing'];
-  // The archive needs the flag to tell generated sentences from those of stories.
-  return english.includes('{') || key === undefined ? [ICU_FLAG] : [];
+  if (values) return [ICU_FLAG, ANY_PLACEHOLDERS_FLAG];
+  return english.includes('{') ? [ICU_FLAG] : [];
 }
 
 /**
@@ -63,7 +73,7 @@ function updateEntry(message, earlier) {
     sources,
     comment: earlier?.comment,
     translation: '',
-    flags: formatFlags(message),
+    flags: [...formatFlags(message), ...(earlier ? translatorFlagsOf(earlier) : [])],
   };
   if (!earlier?.translation) return entry;
 
@@ -81,28 +91,23 @@ function updateEntry(message, earlier) {
 
 /**
  * @param {Message[]} messages
- * @param {Entry[]} entries
- * @returns {Entry[]} one for each message
+ * @param {Entry[]} earlier
+ * @returns {{ entries: Entry[], unused: Entry[] }} an entry for each message, and the work that fits no message
  */
-export function mergeEntries(messages, entries) {
+export function mergeEntries(messages, earlier) {
   const current = new Set(messages.map(identityOf));
-  const outdated = entries.filter((entry) => entry.translation !== '' && !current.has(identityOf(entry)));
-  const byIdentity = new Map(entries.map((entry) => [identityOf(entry), entry]));
+  const written = earlier.filter(hasWork);
+  const outdated = written.filter((entry) => !entry.isObsolete && !current.has(identityOf(entry)));
+  // An obsolete entry comes back with its message, unless the translator has written a new one.
+  const byIdentity = new Map(written.toReversed().map((entry) => [identityOf(entry), entry]));
+  const listed = new Set(earlier.map(identityOf));
 
-  return messages.map((message) =>
-    updateEntry(message, byIdentity.get(identityOf(message)) ?? findPredecessor(message, outdated)),
+  const sources = messages.map((message) =>
+    listed.has(identityOf(message)) ? byIdentity.get(identityOf(message)) : findPredecessor(message, outdated),
   );
-}
-
-/**
- * The keys whose translation a merge has lost. A sentence without a key is not lost, because the archive keeps it.
- *
- * @param {Entry[]} before
- * @param {Entry[]} after
- * @returns {string[]}
- */
-export function findDropped(before, after) {
-  const kept = new Set(after.map(({ translation }) => translation));
-  const dropped = before.filter(({ translation }) => translation !== '' && !kept.has(translation));
-  return dropped.flatMap(({ key }) => key ?? []);
+  const used = new Set(sources);
+  return {
+    entries: messages.map((message, at) => updateEntry(message, sources[at])),
+    unused: written.filter((entry) => !used.has(entry)),
+  };
 }

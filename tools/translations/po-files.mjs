@@ -1,5 +1,6 @@
 // Reads and writes the gettext files www/locales/TAG/CATALOG.po.
 import { po } from 'gettext-parser';
+import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { LOCALES } from '../shared/languages.mjs';
@@ -26,9 +27,14 @@ import { LOCALES } from '../shared/languages.mjs';
  * @property {string[]} flags `fuzzy` means that the translation needs a review
  * @property {string} [formerEnglish] for which the translation was written
  * @property {string} [comment] of a translator
+ * @property {boolean} [isObsolete] whether it is commented out with `#~`
  */
 
-export const ICU_FLAG = 'icu-message-format';
+/** One flag. Those of Weblate can have a quoted value with commas. */
+const FLAG = /(?:"[^"\n]*"|[^,\n])+/g;
+const COMMENTS_BEFORE_HEADER = /^(?:#(?!~).*\n|[ \t]*\n)*(?=msgid ""\s*msgstr)/;
+/** The parser drops a comment after the first line of an entry, and gettext rejects it. */
+const COMMENT_INSIDE_ENTRY = /^#(?!~).*\n\s*(?:#~ *)?(?:msgstr|")|(?<=^(?:#~ *)?msgctxt.*\n)#(?!~)/m;
 
 /**
  * @param {string} tag
@@ -44,6 +50,15 @@ const poPath = (tag, catalog) => join(LOCALES, tag, `${catalog}.po`);
  */
 export const poName = (tag, catalog) => relative('.', poPath(tag, catalog));
 
+/** @param {Uint8Array} bytes */
+function parseBytes(bytes) {
+  // With lone carriage returns, the parser would take the whole file for a comment, and an update would empty it.
+  const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
+  const { headers, translations, obsolete = {} } = po.parse(text, { validation: true });
+  const entries = [...entriesIn(translations, false), ...entriesIn(obsolete, true)];
+  return { text, headers, entries };
+}
+
 /**
  * @param {string} tag
  * @param {string} catalog
@@ -52,9 +67,7 @@ function parseFile(tag, catalog) {
   const path = poPath(tag, catalog);
   if (!existsSync(path)) return undefined;
   try {
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(readFileSync(path));
-    // With lone carriage returns, the parser would take the whole file for a comment, and an update would empty it.
-    return po.parse(text.replace(/\r\n?/g, '\n'), { validation: true });
+    return parseBytes(readFileSync(path));
   } catch (error) {
     const isBadEncoding = /** @type {NodeJS.ErrnoException} */ (error).code === 'ERR_ENCODING_INVALID_ENCODED_DATA';
     const { message } = /** @type {Error} */ (error);
@@ -72,23 +85,48 @@ function formerEnglishIn(previous) {
 }
 
 /**
+ * @param {import('gettext-parser').GetTextTranslations['translations']} contexts
+ * @param {boolean} isObsolete
+ * @returns {Entry[]}
+ */
+function entriesIn(contexts, isObsolete) {
+  const records = Object.values(contexts).flatMap((context) => Object.values(context));
+  return records
+    .filter(({ msgid }) => msgid !== '')
+    .map(({ msgctxt, msgid, msgstr, comments = {} }) => ({
+      key: msgctxt,
+      english: msgid,
+      translation: msgstr?.[0] ?? '',
+      flags: comments.flag?.match(FLAG)?.map((flag) => flag.trim()) ?? [],
+      formerEnglish: formerEnglishIn(comments.previous),
+      comment: comments.translator,
+      note: comments.extracted,
+      sources: comments.reference?.split(/\s+/),
+      isObsolete,
+    }));
+}
+
+/**
  * @param {string} tag
  * @param {string} catalog
- * @returns {Entry[]} none if the file doesn't exist
+ * @returns {Entry[]} with the obsolete ones last; none if the file doesn't exist
  */
-export function readEntries(tag, catalog) {
-  const contexts = Object.values(parseFile(tag, catalog)?.translations ?? {});
-  const records = contexts.flatMap((context) => Object.values(context)).filter(({ msgid }) => msgid !== '');
-  return records.map(({ msgctxt, msgid, msgstr, comments = {} }) => ({
-    key: msgctxt,
-    english: msgid,
-    translation: msgstr[0] ?? '',
-    flags: comments.flag?.split(/[,\n]\s*/) ?? [],
-    formerEnglish: formerEnglishIn(comments.previous),
-    comment: comments.translator,
-    note: comments.extracted,
-    sources: comments.reference?.split(/\s+/),
-  }));
+export const readEntries = (tag, catalog) => parseFile(tag, catalog)?.entries ?? [];
+
+/**
+ * @param {string} tag
+ * @param {string} catalog
+ * @returns {Entry[]} those in Git's last commit; none outside a repository
+ */
+export function readCommittedEntries(tag, catalog) {
+  const options = { cwd: LOCALES, maxBuffer: Infinity };
+  const { status, stdout } = spawnSync('git', ['show', `HEAD:./${tag}/${catalog}.po`], options);
+  try {
+    return status === 0 ? parseBytes(stdout).entries : [];
+  } catch {
+    // The translator may be repairing that very version.
+    return [];
+  }
 }
 
 /** @param {Entry} entry */
@@ -104,26 +142,69 @@ function recordOf({ key, english, translation, flags, formerEnglish, comment, no
 }
 
 /**
- * Replaces the entries, and keeps the headers that a translator's editor has added.
+ * The library writes whatever it finds in this order, and takes the context from each record.
+ *
+ * @param {Entry[]} entries
+ */
+const sectionOf = (entries) => ({
+  all: Object.fromEntries(entries.map((entry, at) => [`entry ${at}`, recordOf(entry)])),
+});
+
+/**
+ * Why writing the file again would lose some of it.
+ *
+ * @param {ReturnType<typeof parseBytes>} file
+ */
+function findUnreadPart({ text, headers, entries }) {
+  const comment = COMMENT_INSIDE_ENTRY.exec(text);
+  if (comment) {
+    const line = text.slice(0, comment.index).split('\n').length;
+    return `the comment in line ${line} is inside an entry. Move it above that entry.`;
+  }
+  const written = text.match(/^(?:#~ *)?msgid\b/gm)?.length ?? 0;
+  const read = entries.length + (headers ? 1 : 0);
+  return written > read ? 'two entries after #~ have the same msgctxt and msgid. Remove one.' : undefined;
+}
+
+/**
+ * The comments after the last entry, which the parser drops.
+ *
+ * @param {string} text
+ */
+function closingCommentsIn(text) {
+  const lines = text.trimEnd().split('\n');
+  const lastOfEntry = lines.findLastIndex((line) => /^\s*(#~|[^#\s])/.test(line));
+  const comments = lines.slice(lastOfEntry + 1).join('\n');
+  return comments && `\n${comments.trimStart()}\n`;
+}
+
+/**
+ * Replaces the entries, and keeps the header and the comments around them.
  *
  * @param {string} tag
  * @param {string} catalog
  * @param {Entry[]} entries
  */
 export function writeEntries(tag, catalog, entries) {
+  const earlier = parseFile(tag, catalog);
+  const problem = earlier && findUnreadPart(earlier);
+  if (problem) throw new Error(`cannot update ${poName(tag, catalog)}: ${problem}`);
+
   const headers = {
     'Project-Id-Version': 'Raft Playground',
     'MIME-Version': '1.0',
     'Content-Transfer-Encoding': '8bit',
-    ...parseFile(tag, catalog)?.headers,
     Language: tag.replaceAll('-', '_'),
+    ...earlier?.headers,
     'Content-Type': 'text/plain; charset=utf-8',
   };
-  // The library writes whatever it finds in this order, and takes the context from each record.
-  const records = Object.fromEntries(entries.map((entry, at) => [`entry ${at}`, recordOf(entry)]));
-  const bytes = po.compile({ charset: 'utf-8', headers, translations: { all: records } }, { foldLength: 0 });
+  const translations = sectionOf(entries.filter(({ isObsolete }) => !isObsolete));
+  const obsolete = sectionOf(entries.filter(({ isObsolete }) => isObsolete));
+  const compiled = po.compile({ charset: 'utf-8', headers, translations, obsolete }, { foldLength: 0 });
 
+  const earlierText = earlier?.text ?? '';
+  const [headerComments = ''] = COMMENTS_BEFORE_HEADER.exec(earlierText) ?? [];
   const path = poPath(tag, catalog);
   mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, bytes);
+  writeFileSync(path, headerComments + compiled.toString().replace(/^# $/gm, '#') + closingCommentsIn(earlierText));
 }

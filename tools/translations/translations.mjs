@@ -11,6 +11,27 @@ export const identityOf = ({ key, english }) => JSON.stringify([key, english]);
 /** @param {Entry} entry */
 export const isTranslated = ({ translation, flags }) => translation !== '' && !flags.includes('fuzzy');
 
+/** How a report refers to the entry of a message. @param {Message} message */
+const labelOf = ({ key, english }) => (key === undefined ? `msgid "${english}"` : `msgctxt "${key}"`);
+
+/**
+ * @param {string} tag
+ * @param {string} catalog
+ * @param {Wording[]} wordings
+ * @throws {Error} that lists all invalid translations
+ */
+export function checkWordings(tag, catalog, wordings) {
+  const problems = [];
+  for (const wording of wordings) {
+    try {
+      checkTranslation(wording, tag);
+    } catch (error) {
+      problems.push(`${poName(tag, catalog)}, ${labelOf(wording.message)}: ${/** @type {Error} */ (error).message}`);
+    }
+  }
+  if (problems.length > 0) throw new Error(problems.join('\n'));
+}
+
 /**
  * @param {string} tag
  * @param {string} catalog
@@ -19,22 +40,12 @@ export const isTranslated = ({ translation, flags }) => translation !== '' && !f
  * @throws {Error} that lists all invalid translations
  */
 export function readTranslations(tag, catalog, messages) {
-  const entries = readEntries(tag, catalog).filter(isTranslated);
+  const entries = readEntries(tag, catalog).filter((entry) => isTranslated(entry) && !entry.isObsolete);
   const texts = new Map(entries.map((entry) => [identityOf(entry), entry.translation]));
-
-  const wordings = [];
-  const problems = [];
-  for (const message of messages) {
+  const wordings = messages.flatMap((message) => {
     const text = texts.get(identityOf(message));
-    if (text === undefined) continue;
-    try {
-      checkTranslation({ message, text }, tag);
-      wordings.push({ message, text });
-    } catch (error) {
-      const entry = message.key === undefined ? `msgid "${message.english}"` : `msgctxt "${message.key}"`;
-      problems.push(`${poName(tag, catalog)}, ${entry}: ${/** @type {Error} */ (error).message}`);
-    }
-  }
-  if (problems.length > 0) throw new Error(problems.join('\n'));
+    return text === undefined ? [] : [{ message, text }];
+  });
+  checkWordings(tag, catalog, wordings);
   return wordings;
 }

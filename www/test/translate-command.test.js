@@ -2,6 +2,7 @@
 // one before.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -86,9 +87,69 @@ test('a second update changes nothing', () => {
   assert.deepEqual(files(), before);
 });
 
-test('an update says which translations it removes', () => {
-  writeFileSync(join(root, STAGE), `${read(STAGE)}\nmsgctxt "gone"\nmsgid "Gone"\nmsgstr "Parti"\n`);
-  assert.match(translate('fr', 'stage').stdout, /^Removed from .*stage\.po, because their English is gone: gone$/m);
+test('an update keeps all that a translator wrote, also about a message that is gone', () => {
+  const header = '# Traduction française\n# Anne, 2027\n#, fuzzy\nmsgid ""\n';
+  const fields = '"Language: fr_FR\\n"\n"Language-Team: Les amis\\n"\n';
+  const back = '#, ignore-same, placeholders:"a,b"\nmsgctxt "back"';
+  const obsolete = '# Trop long\n#, fuzzy\n#~| msgid "Older"\n#~ msgctxt "old"\n#~ msgid "Old"\n#~ msgstr "Vieux"\n';
+  const gone = '# Ou « Disparu » ?\n#, ignore-same\nmsgctxt "gone"\nmsgid "Gone"\nmsgstr "Parti"\n';
+  const onlyComment = '# À faire\nmsgctxt "later"\nmsgid "Later"\nmsgstr ""\n';
+  const end = '# Relu jusqu’ici\n';
+  edit(STAGE, 'msgid ""\n', header);
+  edit(STAGE, '"Language: fr\\n"\n', fields);
+  edit(STAGE, 'msgctxt "back"', back);
+  edit(
+    STAGE,
+    'msgctxt "scene"\nmsgid "Scene {number}"\nmsgstr',
+    '#~ msgctxt "scene"\n#~ msgid "Scene {number}"\n#~ msgstr',
+  );
+  writeFileSync(join(root, STAGE), [read(STAGE), obsolete, gone, onlyComment, end].join('\n'));
+
+  assert.match(translate('fr', 'stage').stdout, /stage\.po keeps these after #~, .* is gone: gone, later$/m);
+  const returned = '\nmsgid "Scene {number}"\nmsgstr "Scène {number}"';
+  const nowObsolete = [gone, onlyComment].map((entry) => entry.replace(/^msg/gm, '#~ msg'));
+  const updated = read(STAGE);
+  for (const text of [header, fields, back, obsolete, ...nowObsolete, returned, end]) {
+    assert.ok(updated.includes(text), text);
+  }
+  assert.doesNotMatch(translate('fr', 'stage').stdout, /is gone/);
+  assert.equal(read(STAGE), updated);
+});
+
+test('a comment that an update could not keep is reported, and the file is left as it is', () => {
+  const before = read(STAGE);
+  edit(STAGE, 'msgstr "Suivant"', '# Ou « Continuer » ?\nmsgstr "Suivant"');
+  const edited = read(STAGE);
+  assert.match(translate('fr', 'stage').stderr, /stage\.po: the comment in line \d+ is inside an entry/);
+  assert.equal(read(STAGE), edited);
+  writeFileSync(join(root, STAGE), before);
+});
+
+test('the archive needs no flags, and its entries count even if gettext has made them obsolete', () => {
+  const generated = (english, french) => `msgctxt "generated"\nmsgid "${english}"\nmsgstr "${french}"\n`;
+  const entries = [generated('{node} has won.', '{node} a gagné.'), generated('It is over.', 'C’est fini.')];
+  const [header, ...archived] = read(ARCHIVE).split('\n\n');
+  const obsolete = [...archived, ...entries].map((entry) => entry.replace(/^msg/gm, '#~ msg'));
+  writeFileSync(join(root, ARCHIVE), [header, ...obsolete].join('\n\n'));
+  assert.deepEqual(inFrench(`[translate("n2 has won. It is over."), translate("${CAPTION}")]`), [
+    'n2 a gagné. C’est fini.',
+    'Cinq serveurs élisent un leader.',
+  ]);
+});
+
+test('a stored sentence that would lose its translation is reported', () => {
+  const before = read(ARCHIVE);
+  const git = (...args) =>
+    execFileSync('git', ['-c', 'user.name=A', '-c', 'user.email=a@b', ...args], { cwd: root, stdio: 'pipe' });
+  git('init', '--quiet');
+  git('add', ARCHIVE);
+  git('commit', '--quiet', '--no-gpg-sign', '--message', 'French');
+
+  edit(ARCHIVE, `#~ msgid "${CAPTION}"`, `#, fuzzy\n#~ msgid "${CAPTION}"`);
+  assert.match(inFrench('texts.back'), /archive\.po, msgid "Five servers have to .* would lose/);
+  writeFileSync(join(root, ARCHIVE), before.replace(/#~ msgid "Five.*\n.*\n/, ''));
+  assert.match(translate('fr', 'stage').stderr, /would lose .*\n.*msgid "Five servers have to/);
+  writeFileSync(join(root, ARCHIVE), before);
 });
 
 test('a lesson starts as a copy, and counts once it has the checksum that the report gives', () => {
@@ -99,7 +160,7 @@ test('a lesson starts as a copy, and counts once it has the checksum that the re
 
 test('a wrong placeholder in the archive fails the command and the build', () => {
   const before = read(ARCHIVE);
-  const entry = '#, icu-message-format\nmsgid "{node} has left."\nmsgstr "{nom} est parti."\n';
+  const entry = 'msgid "{node} has left."\nmsgstr "{nom} est parti."\n';
   writeFileSync(join(root, ARCHIVE), `${before}\n${entry}`);
   const problem = /fr\/archive\.po, msgid "\{node\} has left\.": \{nom\} is no placeholder/;
   assert.match(translate('fr', 'stage').stderr, problem);
