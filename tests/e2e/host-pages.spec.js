@@ -72,6 +72,17 @@ const press =
     button(figure, name).click();
 const toggleDark = script((figure) => figure.parentElement.classList.toggle('dark'));
 
+/** The first `refused` comes before a test can listen, but `load` tries again. */
+async function refusesAgain({ figure }) {
+  const events = await figure.evaluate(async (figure) => {
+    const events = [];
+    for (const name of ['refused', 'ready']) figure.addEventListener(name, () => events.push(name));
+    await figure.load().catch(() => events.push('rejected'));
+    return events;
+  });
+  expect(events).toEqual(['refused', 'rejected']);
+}
+
 async function fitsWindow({ page, figure }) {
   for (const viewport of [PHONE, LAPTOP]) {
     await page.setViewportSize(viewport);
@@ -304,22 +315,20 @@ const SITUATIONS = {
     '<br>': [element('', SCENARIO.replaceAll('\n', '<br>')), showsOwn],
     'in a paragraph': [`<p>${own()}</p>`, showsOwn],
     'only settings': [element('', 'num_nodes = 3'), showsServers(3)],
-    'only steps': [element('', 'say "One."\ncrash n1'), says('Five servers have to agree'), warns('script')],
-    'collapsed whitespace': [element('', SCENARIO.replaceAll('\n', ' ')), showsServers(5), warns('line breaks')],
-    'fallback text like a setting': [
-      element('nodes="3"', '<pre>log = [1, 1, 2]</pre>'),
-      showsServers(3),
-      warns('`log`'),
+    'only steps': [element('', 'say "One."\ncrash n1'), showsError('need a line script')],
+    'collapsed whitespace': [element('', SCENARIO.replaceAll('\n', ' ')), showsError('line breaks')],
+    'a misspelled key in a script': [
+      { html: element('', '<script type="text/toml">scirpt = "crash n1"</script>'), addsScript: true },
+      showsError('scirpt'),
+    ],
+    'no scenario in a hidden block': [
+      element('', '<pre hidden>Crash the leader.</pre>'),
+      showsError('Crash the leader.'),
+      refusesAgain,
     ],
     'fallback text in the Lab': [
       element('view="lab" nodes="3"', 'crash n1 to see a new election'),
       script((figure) => figure.load()),
-      warns('fallback text'),
-    ],
-    'a comment on the first line of a script': [
-      element('', "num_nodes = 3\nscript = ''' timeout n1 # first\n settle '''"),
-      showsServers(3),
-      warns('line breaks'),
     ],
     'fallback text': [element('', 'x=1 is stored after an election.'), says('Five servers have to agree')],
     'filled in later': [

@@ -40,7 +40,7 @@ test('plain HTML', options, async () => {
   await checkSimulation(page);
 });
 
-test('Prettier keeps inline scenarios, and bare text that it has refilled gets a warning', options, async () => {
+test('Prettier keeps inline scenarios, and bare text that it has refilled shows an error', options, async () => {
   const start = '<!doctype html><script type="module" src="raft/raft-playground.js"></script>';
   const inScript = `<raft-playground><script type="text/toml">\n${SCENARIO}\n</script></raft-playground>`;
   const cwd = await writeProject('prettier', {
@@ -53,10 +53,8 @@ test('Prettier keeps inline scenarios, and bare text that it has refilled gets a
   await copyBuild(cwd, 'raft');
   const url = await browser.serve(cwd);
   await checkInline(await browser.open(url), 3);
-  const page = await browser.open('about:blank');
-  const warning = page.waitForEvent('console', (message) => message.text().includes('lost its line breaks'));
-  await Promise.all([warning, page.goto(`${url}bare.html`)]);
-  await waitForSentence(page, 'Five servers have to agree');
+  const page = await browser.open(`${url}bare.html`);
+  await page.getByRole('alert').getByText('lost its line breaks').waitFor();
 });
 
 test('the npm package also works from a CDN', options, async () => {

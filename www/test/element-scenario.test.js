@@ -7,7 +7,7 @@ import { Playground } from '../../dist/raft.js';
 import { createCluster } from '../../dist/sim.js';
 import { fetchText } from '../shell/embed/fetch-text.js';
 import { findIgnoredAttributes } from '../shell/embed/ignored-attributes.js';
-import { chooseInlineText } from '../shell/embed/inline-damage.js';
+import { checkInlineText } from '../shell/embed/inline-damage.js';
 import { looksLikeScenario } from '../shell/embed/inline-scenario.js';
 
 const FILE = new URL('https://docs.example/guide/failover/ours.toml');
@@ -39,17 +39,17 @@ function findError(text) {
 /** An element at the end of its parent. */
 const lastIn = (localName) => ({ parentElement: { localName }, nextSibling: null });
 const read = (text, element = lastIn('div')) =>
-  chooseInlineText({ text, isBare: true }, { textContent: text, ...element }, findError);
+  checkInlineText({ text, isBare: true }, { textContent: text, ...element }, findError);
 
 test('a scenario is cut off if its paragraph ends before or inside its script', () => {
   const settings = '\ntitle = "Ours"\nnum_nodes = 3';
   for (const text of ["\nscript = '''\ntimeout n1", 'seed = 2\nscript = """', settings]) {
     assert.throws(() => read(text, lastIn('p')), /incomplete/);
   }
-  assert.deepEqual(read(settings, lastIn('pre')), { text: settings });
-  assert.deepEqual(read(settings, { ...lastIn('p'), nextSibling: {} }), { text: settings });
+  assert.deepEqual(read(settings, lastIn('pre')), settings);
+  assert.deepEqual(read(settings, { ...lastIn('p'), nextSibling: {} }), settings);
   for (const text of ['script = "crash n1"', `script = '''\n# """\n'''`]) {
-    assert.deepEqual(read(text, lastIn('p')), { text });
+    assert.deepEqual(read(text, lastIn('p')), text);
   }
 });
 
@@ -59,43 +59,52 @@ test('every built-in scenario is recognized, and does not play once its lines ar
     const joined = text.replace(/\s+/g, ' ');
     const refilled = joined.replace(/(.{1,72}) /g, '$1\n  ');
     assert.ok([text, joined, refilled].every(looksLikeScenario), name);
-    assert.deepEqual(read(text), { text });
-    assert.equal(read(joined).text, undefined, name);
+    assert.equal(read(text), text);
     // Settings alone are left to the parser, which rejects two on one line.
-    if (/^script/m.test(text)) assert.match(read(joined).warning, /line breaks/, name);
+    assert.throws(() => read(joined), /^script/m.test(text) ? /line breaks/ : Error, name);
   }
 });
 
-test('a valid script plays, with a warning if a comment may have swallowed lines', () => {
+test('a valid script does not play if a comment may have swallowed lines', () => {
   for (const text of ["script = ''' crash n1 # first crash n2 '''", "script = ''' timeout n1 # first\n settle '''"]) {
-    assert.equal(read(text).text, text);
-    assert.match(read(text).warning, /line breaks/);
+    assert.throws(() => read(text), /line breaks/);
   }
-  for (const text of ['seed = 2\n# script = "crash n1"', "script = ''' drop n1->n2#7 '''"]) {
-    assert.deepEqual(read(text), { text });
+  for (const text of [
+    'seed = 2\n# script = "crash n1"',
+    'title = "x = 1"',
+    'network = { loss = "5%" }',
+    "script = ''' drop n1->n2#7 '''",
+  ]) {
+    assert.equal(read(text), text);
   }
 });
 
-test('unreadable content is fallback text, unless a line starts a script', () => {
+test('a broken scenario is recognized, and is an error', () => {
   for (const [text, reason] of [
-    ['crash n1 to see a new election', /need a line script/],
-    ['at 150ms the first timer fires', /need a line script/],
-    ['log = [1, 1, 2]', /`log`/],
-    ['term = 1', /`term`/],
+    ['script = "crahs n1"', /crahs/],
+    ["scirpt = '''\ncrash n1\n'''", /`scirpt`/],
+    ['[given]\nn12.log = "1"', /n12/],
     ['num_nodes = 30', /out of range/],
+    ['nmu_nodes = 3', /`nmu_nodes`.*fallback text/s],
+    ['protocol = paxos', /paxos/],
+    ['num_nodes: 3', /num_nodes/],
+    ['title = “Ours” script = ‘’’ crash n1 ‘’’', /line breaks/],
+    ['title = Ours num_nodes = 3', /line breaks/],
+    ['num_nodes = 3 # small seed = 4', /line breaks/],
+    ["script = ''' crash n1 # first crash n2\n  '''", /line breaks/],
+    ["Loading…\nscirpt = '''\ncrash n1\n'''", /Loading/],
     ['# Small num_nodes = 3', /line breaks/],
-    ['Set script = "crash n1" to try it', /line breaks/],
+    ['timeout n1 settle crash n1', /need a line script/],
+    ['at 150ms crash n1', /need a line script/],
   ]) {
-    assert.equal(read(text).text, undefined, text);
-    assert.match(read(text).warning, reason);
+    assert.ok(looksLikeScenario(text), text);
+    assert.throws(() => read(text), reason, text);
   }
-  assert.equal(read('crash n1 to see a new election', lastIn('p')).text, undefined);
-  assert.throws(() => read('script = "crahs n1"'), /crahs/);
 });
 
 test('a scenario may be spread over several children', () => {
   const textContent = "script = '''\ncrash n1\n'''";
-  assert.equal(read("script = '''", { ...lastIn('div'), textContent }).text, textContent);
+  assert.equal(read("script = '''", { ...lastIn('div'), textContent }), textContent);
 });
 
 test('settings or steps alone are meant as a scenario, and a caption is not', () => {
@@ -109,6 +118,8 @@ test('settings or steps alone are meant as a scenario, and a caption is not', ()
     'term = 2 on all servers',
     'Enable JavaScript.',
     '#3: n1 wins',
+    'crash n1 to see a new election',
+    'at 150ms the first timer fires',
   ];
   for (const text of captions) assert.ok(!looksLikeScenario(text), text);
 });

@@ -1,7 +1,4 @@
-// Decides what to do with an inline scenario that may be fallback text, or that a page's tools may have changed.
-//
-// The checks are guesses, and a wrong guess must not break a page. So the figure fails only if `isRequired` matches its
-// content and that content doesn't open. Whatever else is noticed here is only a warning.
+// Rejects an inline scenario that is invalid, or that a page's tools have changed so that it would play differently.
 
 import { STEPS } from './inline-scenario.js';
 import { texts } from './source-errors.js';
@@ -10,21 +7,24 @@ import { texts } from './source-errors.js';
 /** @typedef {import('./inline-scenario.js').InlineScenario} InlineScenario */
 
 const SCRIPT_LINE = /^\s*script\s*=/m;
-const STARTS_WITH_KEY = /^\s*[a-z_]+ *= *["'\d]/;
 const MULTILINE_SCRIPT = /^\s*script\s*=\s*('''|""")(.*)/ms;
 
 /**
- * Whether lines have been joined. A comment or a caption would then swallow what follows it.
+ * Whether lines have been joined. A comment, a caption or a value without quotes would then swallow what follows it.
  *
- * @param {string} text
+ * @param {InlineScenario} scenario
  */
-function hasLostLineBreaks(text) {
-  const isOneComment = /^#.*=.*$/.test(text);
+function hasLostLineBreaks({ text: typed, isBare }) {
+  // Markdown curls quotes, and the parser accepts those.
+  const text = typed.replace(/[‘’]/g, "'").replace(/[“”]/g, '"');
+  const keys = text.replace(/('''|"""|["']).*?\1|\{.*\}/g, '').match(/\w *=/g) ?? [];
+  const isOneLine = !text.includes('\n') && keys.length > (text.startsWith('#') ? 0 : 1);
   const hasScriptWithinLine = !SCRIPT_LINE.test(text) && /[^#\s] +script\s*=\s*["']/.test(text);
-  // A script normally has its quotes on lines of their own.
-  const [, , joinedScript = ''] = /script\s*=\s*('''|""")( .*\S) \1/s.exec(text) ?? [];
-  const maySwallowSteps = / #|say ".*say "/.test(joinedScript);
-  return isOneComment || hasScriptWithinLine || maySwallowSteps;
+
+  // A script normally has its quotes on lines of their own. A formatter may wrap bare text just before the last ones.
+  const [, , joinedScript = '', lastGap] = /script\s*=\s*('''|""")( .*\S)(\s+)\1/s.exec(text) ?? [];
+  const maySwallowSteps = (isBare || lastGap === ' ') && / #|say ".*say "/.test(joinedScript);
+  return isOneLine || hasScriptWithinLine || maySwallowSteps;
 }
 
 /** @param {Host} element */
@@ -43,24 +43,15 @@ function isCutOff(text) {
 }
 
 /**
- * Whether the element's content can't be fallback text, so that the figure must not play anything in its place.
- *
- * @param {Host} element
- */
-function isRequired(element) {
-  const text = element.textContent ?? '';
-  return SCRIPT_LINE.test(text) || (endsParagraph(element) && STARTS_WITH_KEY.test(text));
-}
-
-/**
- * What seems wrong with a scenario, even if it parses.
+ * What is wrong with a scenario, even if it parses.
  *
  * @param {InlineScenario} scenario
  * @param {Host} element
  */
-function findDamage({ text, isBare }, element) {
+function findDamage(scenario, element) {
+  const { text, isBare } = scenario;
   if (STEPS.test(text)) return texts.noScript;
-  if (hasLostLineBreaks(text)) return `${texts.lostLineBreaks} ${texts.protectLines}`;
+  if (hasLostLineBreaks(scenario)) return `${texts.lostLineBreaks} ${texts.protectLines}`;
   if (isBare && endsParagraph(element) && isCutOff(text)) return `${texts.cutOff} ${texts.protectLines}`;
   return undefined;
 }
@@ -69,22 +60,20 @@ function findDamage({ text, isBare }, element) {
  * @param {InlineScenario} scenario
  * @param {Host} element
  * @param {(text: string) => string | undefined} findError says why a text is no valid scenario
- * @returns {{ text?: string, warning?: string }} no text if the content counts as fallback text
- * @throws {Error} if the content is required and unreadable
+ * @returns {string} a valid scenario
+ * @throws {Error} if the element has none
  */
-export function chooseInlineText(scenario, element, findError) {
+export function checkInlineText(scenario, element, findError) {
   const damage = findDamage(scenario, element);
   const error = findError(scenario.text);
-  if (!damage && !error) return { text: scenario.text };
+  if (!damage && !error) return scenario.text;
+
+  // Markdown makes a code block of indented lines, and `scenario` is then only a part of the text.
+  const whole = element.textContent?.trim() ?? '';
+  const isSpread = whole !== scenario.text && SCRIPT_LINE.test(whole);
+  if (isSpread && !hasLostLineBreaks({ text: whole, isBare: true }) && !findError(whole)) return whole;
 
   // The author's file may be right, and only its formatted version wrong.
-  const advice = scenario.isBare ? `\n\n${texts.protectLines}` : '';
-  const problem = damage ?? `${error}${advice}`;
-  if (!isRequired(element)) return { warning: `${texts.ignoredContent} ${problem}` };
-
-  // The scenario may also be spread over several children, of which `scenario` is only one.
-  const candidates = [scenario.text, element.textContent?.trim() ?? ''];
-  const text = candidates.find((each) => SCRIPT_LINE.test(each) && !findError(each));
-  if (text === undefined) throw new Error(problem);
-  return { text, warning: damage };
+  const advice = scenario.isBare ? `\n\n${texts.protectLines} ${texts.rewordFallback}` : '';
+  throw new Error(damage ?? `${error}${advice}`);
 }

@@ -3,7 +3,7 @@
 import { errorMessage, isRefusal } from '../../core/model/errors.js';
 import { loadWasm } from '../../core/session/wasm.js';
 import { fetchText } from './fetch-text.js';
-import { chooseInlineText } from './inline-damage.js';
+import { checkInlineText } from './inline-damage.js';
 import { urlOfScenario } from './package-files.js';
 import { texts } from './source-errors.js';
 
@@ -19,14 +19,14 @@ export async function fetchScenario(element, name) {
 }
 
 /**
- * Like `chooseInlineText`, with the simulator's parser.
+ * Like `checkInlineText`, with the simulator's parser.
  *
  * @param {import('./inline-scenario.js').InlineScenario} scenario
  * @param {HTMLElement} element
  */
 export async function readInlineScenario(scenario, element) {
   const { Playground } = await loadWasm();
-  return chooseInlineText(scenario, element, (text) => {
+  return checkInlineText(scenario, element, (text) => {
     try {
       Playground.open_text(text, () => {}).free();
       return undefined;

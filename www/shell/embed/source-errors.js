@@ -10,11 +10,11 @@ export const texts = {
   checkName: (/** @type {string} */ name) =>
     `Check the name “${name}”: “raft-playground list” shows all stories. For a file, use src.`,
   checkPath: (/** @type {string} */ page) => `Check the path in src: a relative one starts from this page, ${page}`,
-  ignoredContent: 'The content between the tags is treated as fallback text, because it is not a valid story.',
   cutOff: 'The story between the tags is incomplete, probably because Markdown ended it at a blank line.',
   lostLineBreaks: 'The story between the tags has probably lost its line breaks.',
   protectLines:
     'To keep formatters and Markdown from changing an inline story, write <div><raft-playground><pre hidden>…' +
     '</pre></raft-playground></div> without blank lines. Or move it to a file, and use src.',
+  rewordFallback: 'If this is meant as fallback text, begin it with other words.',
   noScript: "The steps between the tags need a line script = ''' before them, and a line ''' after them.",
 };

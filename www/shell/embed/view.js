@@ -19,7 +19,6 @@ import {
   builtInName,
   describeContent,
   findWrongChoices,
-  hasSettings,
   isOn,
   isPlaybackOnly,
   showsLab,
@@ -194,9 +193,7 @@ export class ElementView {
   /** @param {string[]} changed names of attributes */
   async #checkAttributes(changed) {
     for (const error of findWrongChoices(this.#element, changed)) this.#refuse(error);
-    let hasInline = findInlineScenario(this.#element) !== undefined;
-    // Settings do apply if that turns out to be fallback text. `#open` reports any error.
-    if (hasInline && hasSettings(this.#element)) hasInline = await this.#readInline().then(Boolean, () => true);
+    const hasInline = findInlineScenario(this.#element) !== undefined;
     const warnings = await findIgnoredAttributes(this.#element.getAttributeNames(), hasInline).catch(() => []);
     for (const warning of warnings) this.#warn(warning);
   }
@@ -207,14 +204,12 @@ export class ElementView {
     this.#warnings.add(warning);
   }
 
-  /** The scenario between the tags, unless that is only fallback text, or an attribute names another one. */
+  /** The scenario between the tags, unless an attribute names another one. */
   async #readInline() {
     const scenario = findInlineScenario(this.#element);
     if (!scenario || this.#get('scenario') || this.#get('src')) return undefined;
     const { readInlineScenario } = await import('./live.js');
-    const { text, warning } = await readInlineScenario(scenario, this.#element);
-    if (warning) this.#warn(warning);
-    return text;
+    return readInlineScenario(scenario, this.#element);
   }
 
   /**
