@@ -23,7 +23,7 @@ const cargo = /** @type {{ package: Record<string, string> }} */ (
   /** @type {unknown} */ (parse(await readFile('Cargo.toml', 'utf8')))
 ).package;
 const { engines } = JSON.parse(await readFile('package.json', 'utf8'));
-const repository = findRepository('.');
+const repository = findRepository();
 
 /**
  * Where the README links for a page or a picture of the manual: to the repository, or else to the package's own copy.

@@ -8,6 +8,8 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+env:
+  RAFT_PLAYGROUND_REPOSITORY: ${{ !github.event.repository.private && github.event.repository.html_url || '' }}
 
 jobs:
   # The page is built once. It travels in the packed crate.

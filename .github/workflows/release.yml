@@ -23,6 +23,8 @@ on:
     tags: ['v*']
 permissions:
   contents: read
+env:
+  RAFT_PLAYGROUND_REPOSITORY: ${{ !github.event.repository.private && github.event.repository.html_url || '' }}
 
 jobs:
   test:

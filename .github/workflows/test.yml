@@ -44,6 +44,7 @@ jobs:
       - run: ./build.sh site --url "$ADDRESS/"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
+          RAFT_PLAYGROUND_REPOSITORY: ${{ !github.event.repository.private && github.event.repository.html_url || '' }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site

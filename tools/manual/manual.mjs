@@ -146,7 +146,7 @@ export async function readManual(folder) {
   const [readme, ...texts] = await Promise.all([README, ...sources].map(read));
   const pages = texts.map((markdown, at) => ({ source: sources[at], markdown, sections: sectionsOf(markdown) }));
   const pictures = await list('.svg');
-  return { pages, groups: readGroups(readme, sources), repository: findRepository(folder), readme, pictures };
+  return { pages, groups: readGroups(readme, sources), repository: findRepository(), readme, pictures };
 }
 
 /**

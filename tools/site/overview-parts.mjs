@@ -65,7 +65,7 @@ export async function openEdition(sources, tag, root) {
     ...{ from, wasm, tag, root, translate },
     /** @type {string} */
     license: cargo.package.license,
-    repository: findRepository(join(from, '..')),
+    repository: findRepository(),
     stories: await listStories(sources),
     words: siteTexts(tag),
     names: pageTexts(tag).site,
