@@ -53,9 +53,11 @@ function readFormerEntries(tag, read = readEntries) {
 export function readArchive(tag) {
   const entries = readFormerEntries(tag);
   const current = englishOf(STORABLE);
-  const unfinished = entries.filter((entry) => !isTranslated(entry) && !current.has(entry.english));
+  // `msgmerge` adds today's sentences. An empty one does no harm, but a fuzzy one has replaced a former sentence.
+  const isAdded = (/** @type {Entry} */ { english, translation }) => translation === '' && current.has(english);
+  const unfinished = entries.filter((entry) => !isTranslated(entry) && !isAdded(entry));
   if (unfinished.length > 0) {
-    const problem = 'stored stories would lose this translation. Fill it in, and remove "fuzzy".';
+    const problem = 'stored stories would lose this translation. Finish it, or undo the merge that made it "fuzzy".';
     throw new Error(
       unfinished.map(({ english }) => `${poName(tag, ARCHIVE)}, msgid "${english}": ${problem}`).join('\n'),
     );
