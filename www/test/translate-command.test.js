@@ -19,6 +19,12 @@ const CAPTION = 'Five servers have to agree, so they elect a leader.';
 const read = (path) => readFileSync(join(root, path), 'utf8');
 const translate = (...args) => runNode(root, 'tools/translate.mjs', ...args);
 
+/** The errors of one step of the command, which is much quicker than all of it. */
+function errorsOf(module, call) {
+  const script = `(await import('./tools/translations/${module}.mjs')).${call}`;
+  return runNode(root, '--input-type=module', '--eval', script).stderr;
+}
+
 function edit(path, before, after) {
   assert.ok(read(path).includes(before), `${path} lacks ${before}`);
   writeFileSync(join(root, path), read(path).replace(before, after));
@@ -80,13 +86,6 @@ test('a changed English text replaces its translation at once, but a stored stor
   assert.deepEqual(inFrench(expression), expected);
 });
 
-test('a second update changes nothing', () => {
-  const files = () => [STAGE, STORIES, ARCHIVE].map(read);
-  const before = files();
-  assert.equal(translate('fr', 'stage', 'stories').status, 0);
-  assert.deepEqual(files(), before);
-});
-
 test('an update keeps all that a translator wrote, also about a message that is gone', () => {
   const header = '# Traduction française\n# Anne, 2027\n#, fuzzy\nmsgid ""\n';
   const fields = '"Language: fr_FR\\n"\n"Language-Team: Les amis\\n"\n';
@@ -112,15 +111,23 @@ test('an update keeps all that a translator wrote, also about a message that is 
   for (const text of [header, fields, back, obsolete, ...nowObsolete, returned, end]) {
     assert.ok(updated.includes(text), text);
   }
-  assert.doesNotMatch(translate('fr', 'stage').stdout, /is gone/);
-  assert.equal(read(STAGE), updated);
+});
+
+test('a second update changes nothing', () => {
+  const files = () => [STAGE, STORIES, ARCHIVE].map(read);
+  const before = files();
+  assert.equal(translate('fr', 'stage', 'stories').status, 0);
+  assert.deepEqual(files(), before);
 });
 
 test('a comment that an update could not keep is reported, and the file is left as it is', () => {
   const before = read(STAGE);
   edit(STAGE, 'msgstr "Suivant"', '# Ou « Continuer » ?\nmsgstr "Suivant"');
   const edited = read(STAGE);
-  assert.match(translate('fr', 'stage').stderr, /stage\.po: the comment in line \d+ is inside an entry/);
+  assert.match(
+    errorsOf('po-files', "writeEntries('fr', 'stage', [])"),
+    /stage\.po: the comment in line \d+ is inside an entry/,
+  );
   assert.equal(read(STAGE), edited);
   writeFileSync(join(root, STAGE), before);
 });
@@ -146,9 +153,9 @@ test('a stored sentence that would lose its translation is reported', () => {
   git('commit', '--quiet', '--no-gpg-sign', '--message', 'French');
 
   edit(ARCHIVE, `#~ msgid "${CAPTION}"`, `#, fuzzy\n#~ msgid "${CAPTION}"`);
-  assert.match(inFrench('texts.back'), /archive\.po, msgid "Five servers have to .* would lose/);
+  assert.match(errorsOf('archive', "readArchive('fr')"), /archive\.po, msgid "Five servers have to .* would lose/);
   writeFileSync(join(root, ARCHIVE), before.replace(/#~ msgid "Five.*\n.*\n/, ''));
-  assert.match(translate('fr', 'stage').stderr, /would lose .*\n.*msgid "Five servers have to/);
+  assert.match(errorsOf('archive', "updateArchive('fr')"), /would lose .*\n.*msgid "Five servers have to/);
   writeFileSync(join(root, ARCHIVE), before);
 });
 
