@@ -29,8 +29,8 @@ struct Founding {
     cluster: Option<String>,
 }
 
-/// Records that `init` or `recover` has written the directories of `nodes` into `directory`, so that `cluster` can start
-/// them.
+/// Records that `init` or `recover` has written the directories of `nodes` into `directory`, so that `cluster` can
+/// start them.
 pub(in crate::addons::server) fn note_created(directory: &Path, cluster: &str, nodes: NodeSet) -> io::Result<()> {
     let last = nodes.iter().last().map_or(0, |last| last.0);
     Founding { format: FORMAT, nodes: last, started: last, cluster: Some(cluster.into()) }.write(directory)

@@ -1,7 +1,7 @@
 //! Asks a running node whether a name is free for a node with an empty log.
 //!
-//! As long as its name is a voter, such a node votes and acknowledges writes, although it has forgotten what it promised.
-//! So nothing creates a directory for a joining node before the cluster has confirmed that the name is no voter.
+//! As long as its name is a voter, such a node votes and acknowledges writes, although it has forgotten what it
+//! promised. So nothing creates a directory for a joining node before the cluster confirms that the name is no voter.
 
 use std::io::{self, ErrorKind};
 use std::path::Path;

@@ -81,7 +81,8 @@ pub(crate) struct NodeCommand {
     #[arg(long, value_name = "DIR")]
     data: PathBuf,
     /// Addresses of all nodes, including this one
-    #[arg(long, value_name = "n1=HOST:PORT,…", default_value = access::ONE_NODE, value_parser = access::parse_addresses)]
+    #[arg(long, value_name = "n1=HOST:PORT,…", default_value = access::ONE_NODE)]
+    #[arg(value_parser = access::parse_addresses)]
     peers: Addresses,
     /// Reject the directory of a founding member, such as the one that this node has replaced
     #[arg(long)]

@@ -33,7 +33,8 @@ pub(crate) struct Init {
     #[arg(long, value_name = "DIR")]
     out: PathBuf,
     /// Names and addresses of all nodes
-    #[arg(long, value_name = "n1=HOST:PORT,…", default_value = access::ONE_NODE, value_parser = access::parse_addresses)]
+    #[arg(long, value_name = "n1=HOST:PORT,…", default_value = access::ONE_NODE)]
+    #[arg(value_parser = access::parse_addresses)]
     peers: Addresses,
     /// Name of the new cluster
     #[arg(long, value_name = "NAME", default_value = DEFAULT_NAME, value_parser = parse_name, conflicts_with = "join")]

@@ -1,5 +1,5 @@
-//! An operator who makes mistakes: restores old copies of any folders, mistypes `--data`, truncates the files of running
-//! nodes, and skips or reorders the steps in docs/real-cluster/operations.md.
+//! An operator who makes mistakes: restores old copies of any folders, mistypes `--data`, truncates the files of
+//! running nodes, and skips or reorders the steps in docs/real-cluster/operations.md.
 //!
 //! Raft can't keep every write through that, and any node may stop. Three things must hold all the same: each "ok" is
 //! true in the committed log when it is given (see `histories`), no node destroys a committed write that its disk has

@@ -1,4 +1,4 @@
-//! What becomes of the only copy of a write, when the node that has it returns to a cluster that has gone on without it.
+//! What becomes of the only copy of a write, when its node returns to a cluster that has gone on without it.
 
 use std::sync::Arc;
 
