@@ -54,8 +54,8 @@ impl Identity {
         is_separated.then(|| {
             format!(
                 "{} belongs to the cluster `{}`, and {} to `{}`. `recover` has separated these clusters, so their \
-                 nodes ignore each other: stop the ones that are left over, or check --peers. A data directory \
-                 can't change its cluster",
+                 nodes ignore each other: stop the ones that are left over, or check --peers. Keep their data \
+                 directories, because `dump` may find writes there that the recovered cluster lacks",
                 other.node,
                 excerpt(&other.cluster),
                 self.node,

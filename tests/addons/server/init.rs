@@ -4,6 +4,7 @@ use std::fs;
 
 use crate::common::*;
 
+const SECRET: &str = "0123456789abcdef";
 const WRITE: &str = r#"PUT /v1/keys/b?id=b {"value":"acknowledged"} → 200"#;
 const READ: &str = "GET /v1/keys/b → 200 acknowledged";
 
@@ -16,14 +17,23 @@ fn the_printed_commands_start_a_cluster_and_add_a_node() {
         output.status.success().then(|| String::from_utf8(output.stdout).unwrap())
     };
     let peers = format!("n1={}", ports[0].address);
-    let printed = run(format!("raft-playground init --out data --cluster shop --peers {peers}")).unwrap();
-    let mut n1 = start_as_printed(&printed).remove(0);
+    fs::write(folder.path().join("secret"), SECRET).unwrap();
+    let init = "raft-playground init --secret-file secret";
+    let start_with_secret = |printed: &str| {
+        let mut node = start_as_printed(printed).remove(0);
+        node.client.expect("GET /v1/status → 401");
+        node.client = Client::new(node.client.address);
+        node.client.headers += &format!("authorization: Bearer {SECRET}\r\n");
+        node
+    };
+    let printed = run(format!("{init} --out data --cluster shop --peers {peers}")).unwrap();
+    let mut n1 = start_with_secret(&printed);
     n1.client.expect(WRITE);
 
-    let join = format!("raft-playground init --join n2 --out data/n2 --peers {peers},n2={}", ports[1].address);
+    let join = format!("{init} --join n2 --out data/n2 --peers {peers},n2={}", ports[1].address);
     let printed = wait_for("a leader", || run(join.clone()));
-    let mut n2 = start_as_printed(&printed).remove(0);
-    assert!(printed.ends_with(&format!("curl -X PUT {}/v1/members/n2\n", ports[0].address)), "{printed}");
+    let mut n2 = start_with_secret(&printed);
+    assert!(printed.ends_with(&format!("SECRET' -X PUT {}/v1/members/n2\n", ports[0].address)), "{printed}");
     wait_for("its greeting", || n1.client.insist("GET", "/v1/status", None).1["peers"].get("n2").map(drop));
     n1.client.expect("PUT /v1/members/n2 → 200");
     n2.client.expect(READ);

@@ -105,6 +105,7 @@ fn the_commands_in_the_manual_recover_from_the_directories_that_are_left() {
         assert!(report.contains("latest directories of at least half") && !report.contains(ALTERNATIVE), "{report}");
         assert!(report.contains("don't store a secret"), "{report}");
         assert_eq!(report.contains("fewer than half"), has_too_few, "{report}");
+        assert_eq!(report.contains("only in the directory of n2."), lost.len() == 1, "{report}");
         assert_eq!(report.contains("empty has no node's files"), has_too_few, "{report}");
         let mut after = files_in(cluster.folder.path());
         after.retain(|path, _| !path.starts_with(cluster.folder.path().join("new")));

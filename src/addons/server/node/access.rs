@@ -82,6 +82,13 @@ pub(in crate::addons::server) struct SecretArgs {
 }
 
 impl SecretArgs {
+    /// What a printed command needs in order to get the same secret, with a leading space. It inherits the variable.
+    pub(in crate::addons::server) fn for_printed_command(&self) -> String {
+        let Some(file) = &self.secret_file else { return String::new() };
+        let path = std::path::absolute(file).unwrap_or_else(|_| file.clone());
+        format!(" --secret-file {}", output::quoted_path(path))
+    }
+
     /// Reads the secret from `--secret-file` or, without that option, from the environment.
     pub(in crate::addons::server) fn read(&self) -> Result<Secret, Refused> {
         let (text, origin) = match (&self.secret_file, std::env::var_os(SECRET_VARIABLE)) {

@@ -48,8 +48,9 @@ pub(crate) struct Init {
 
 impl Init {
     pub(crate) fn run(&self) -> Result<ExitCode, Refused> {
+        let secret = self.secret.read()?;
         match self.join {
-            Some(node) => self.prepare_joining(node)?,
+            Some(node) => self.prepare_joining(node, &secret)?,
             None => self.found_cluster()?,
         }
         Ok(ExitCode::SUCCESS)
@@ -73,18 +74,17 @@ impl Init {
         output.write(&self.cluster, NodeSet::first(founders), |node, folder| {
             storage::create_with_log(folder, Identity { node, cluster: self.cluster.clone(), founders }, facts)
         })?;
-        output.print_start_commands(&self.cluster, &self.peers);
+        output.print_start_commands(&self.cluster, &self.peers, &self.secret.for_printed_command());
         Ok(())
     }
 
-    fn prepare_joining(&self, node: NodeId) -> Result<(), Refused> {
+    fn prepare_joining(&self, node: NodeId, secret: &Secret) -> Result<(), Refused> {
         if !self.peers.contains_key(&node) {
             return Err(Refused(format!("--peers does not include the joining node: add {node}=HOST:PORT")));
         }
         let path = std::path::absolute(&self.out).map_err(|_| Refused("--out is empty: name a directory".into()))?;
-        let secret = self.secret.read()?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(failed)?;
-        let (member, membership) = runtime.block_on(self.ask_members(node, &secret))?;
+        let (member, membership) = runtime.block_on(self.ask_members(node, secret))?;
         if !membership.lets_join(node) {
             let observation = format!(
                 "{node} is still a voter according to {member}, and a voter with an empty log could lose acknowledged \
@@ -95,10 +95,8 @@ impl Init {
 
         membership.create_directory(node, &path).map_err(Refused)?;
         println!("Prepared {node} to join the cluster `{}`. Start it with:", membership.cluster);
-        println!("  {} --join", output::start_command(node, &path, &membership.cluster, &self.peers));
-        if secret.exists() {
-            println!("Give it the same secret as the other nodes.");
-        }
+        let start = output::start_command(node, &path, &membership.cluster, &self.peers);
+        println!("  {start} --join{}", self.secret.for_printed_command());
         println!("Then add it with:");
         println!("  {} -X PUT {}/v1/members/{node}", secret.curl(), self.peers[&member]);
         Ok(())

@@ -83,19 +83,22 @@ impl Output {
         private_files::sync_ancestors(&self.path).map_err(|error| remove_after(cannot_write(error), &self.path))
     }
 
-    pub(super) fn print_start_commands(&self, cluster: &str, peers: &Addresses) {
+    /// `options` go at the end of each command.
+    pub(super) fn print_start_commands(&self, cluster: &str, peers: &Addresses, options: &str) {
         println!("Created the cluster `{cluster}`. Start its nodes with:");
         for id in peers.keys() {
-            println!("  {}", start_command(*id, &self.path.join(id.to_string()), cluster, peers));
+            println!("  {}{options}", start_command(*id, &self.path.join(id.to_string()), cluster, peers));
         }
 
         let count = peers.len();
         let has_no_gaps = peers.keys().last().is_some_and(|last| usize::from(last.0) == count);
         if !peers.values().all(|address| is_loopback(address)) {
-            println!("Move each directory to its machine first, and add --secret-file or set RAFT_PLAYGROUND_SECRET.");
+            println!(
+                "Move each directory to its machine first. Each node needs --secret-file or RAFT_PLAYGROUND_SECRET."
+            );
         } else if has_no_gaps {
             println!("Or start all of them on this machine, at the ports that `cluster` chooses:");
-            println!("  {} cluster --nodes {count} --data {}", program(), quoted_path(&self.path));
+            println!("  {} cluster --nodes {count} --data {}{options}", program(), quoted_path(&self.path));
         }
     }
 

@@ -72,7 +72,7 @@ impl Recover {
         let cluster = recovery.into_cluster(random_cluster_id()?, nodes);
         output.write(&cluster.name, nodes, |node, folder| cluster.write(node, folder))?;
         println!();
-        output.print_start_commands(&cluster.name, &self.peers);
+        output.print_start_commands(&cluster.name, &self.peers, "");
         println!("Directories don't store a secret or other options, so add any that the old nodes had.");
         Ok(ExitCode::SUCCESS)
     }
@@ -106,6 +106,8 @@ impl Recover {
             match Survivor::read(name.clone(), Arc::new(folder)) {
                 Ok(mut survivor) => {
                     survivor.is_discarded = inputs::discarded_log(path).is_some();
+                    // The report points only to those that the operator hasn't named.
+                    survivor.discarded_logs.retain(|log| !directories.contains(&path.join(log)));
                     self.salvage.check(&name, survivor.damage.as_ref())?;
                     survivors.push(survivor);
                 }
@@ -139,7 +141,7 @@ fn compare_others<'a>(
     }
     if is_all_kept && survivors.len() > 1 {
         println!();
-        println!("The chosen log has every entry that could be read in the other directories.");
+        println!("The chosen log has every entry that could be read in the other logs in the table.");
     }
     if !with_other_writes.is_empty() {
         report::print_alternative();

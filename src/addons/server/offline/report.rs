@@ -133,5 +133,7 @@ pub(super) fn print_condition(source: &Survivor, survivors: &[Survivor], turnout
     println!("The last voters in {} are {voters}. Of these, an intact directory was given for: {found}.", source.name);
     if !turnout.is_enough() {
         println!("Warning: that is fewer than half, so acknowledged writes may be missing.");
+    } else if found != voters {
+        println!("If one of those is a backup, later writes may be only in the directory of {}.", voters.minus(found));
     }
 }

@@ -55,6 +55,9 @@ const REVIEW_TIME: Duration = Duration::from_millis(50);
 /// A replica advances at least once per review. If a gap is longer than this, the process wasn't running for the rest
 /// of it, for example after `kill -STOP`.
 const LONGEST_GAP: Duration = REVIEW_TIME.saturating_mul(2);
+/// How long a new commit index waits for a write that takes it to the storage. Without the wait, a busy node would have
+/// twice as many batches. A node that is killed within it can't prove that its last entries were committed.
+const COMMIT_DELAY: Duration = Duration::from_millis(1);
 
 /// What the server must do next.
 #[derive(Default)]
@@ -112,6 +115,8 @@ pub(crate) struct Replica {
     facts: Facts,
     /// The commit index that the storage has been given.
     stored_commit: LogIndex,
+    /// When a later one is due, unless a write takes it along before.
+    store_commit_at: Option<Instant>,
     /// Set while this node is joining and doesn't know its join point yet.
     join_point_requests: Option<JoinPointRequests>,
     pub(super) machine: Machine,
@@ -164,6 +169,7 @@ impl Replica {
             id: identity.node,
             facts,
             stored_commit,
+            store_commit_at: None,
             join_point_requests: is_joining.then(|| JoinPointRequests::new(seed)),
             machine,
             applied: core.snapshot().map_or(LogIndex::ZERO, |snapshot| snapshot.index),
@@ -327,17 +333,12 @@ impl Replica {
     pub(crate) fn advance(&mut self, now: Instant) -> (Output, Instant) {
         self.set_time(now);
         self.fire_due_timers();
-        let is_review_due = now >= self.next_review;
-        if is_review_due {
+        if now >= self.next_review {
             self.review();
         }
         self.submit_requests();
         self.announce_commits();
-        // The commit index travels with other writes, and otherwise waits for a review. A batch of its own after every
-        // commit would double the number of batches.
-        if is_review_due || !self.output.batch.is_empty() {
-            self.store_commit();
-        }
+        self.store_commit_if_due();
         self.output.snapshot = self.snapshots.start_if_due(&self.core, &self.machine);
 
         self.status.silent = self.silent_leader();
@@ -346,15 +347,20 @@ impl Replica {
 
         self.output.packets = self.take_packets();
         let timer_deadlines = Timer::ALL.iter().filter_map(|timer| self.deadline(*timer));
-        let next_deadline = timer_deadlines.fold(self.next_review, Instant::min);
+        let next_deadline = timer_deadlines.chain(self.store_commit_at).fold(self.next_review, Instant::min);
         (std::mem::take(&mut self.output), next_deadline)
     }
 
-    fn store_commit(&mut self) {
+    fn store_commit_if_due(&mut self) {
         let commit = self.core.commit();
-        if commit > self.stored_commit {
-            self.stored_commit = commit;
+        if commit == self.stored_commit {
+            return;
+        }
+        let deadline = *self.store_commit_at.get_or_insert(self.now + COMMIT_DELAY);
+        if self.now >= deadline || !self.output.batch.is_empty() {
             self.output.batch.committed = Prefix::of(self.core.log(), commit);
+            self.stored_commit = commit;
+            self.store_commit_at = None;
         }
     }
 

@@ -28,9 +28,9 @@ fn number_in(name: &str, kind: &str) -> Option<u64> {
     (name == prefix(number) + kind).then_some(number)
 }
 
-/// If `name` is that of a discarded log, returns what the names of its files begin with.
+/// If `name` is that of a file of a discarded log, returns what the names of its files begin with.
 pub(in crate::addons::server) fn discarded_prefix(name: &str) -> Option<String> {
-    number_in(name, WAL).map(prefix)
+    number_in(name, WAL).or(number_in(name, SNAPSHOT)).map(prefix)
 }
 
 /// The names of the discarded logs in a directory, oldest first.
@@ -87,8 +87,9 @@ impl Files {
         self.replace(&wal, &partial_log(), &mut log.written)?;
 
         let mut notice = format!(
-            "{} replaces its entries with the leader's, and keeps its former log as {}, which `dump` and `recover` \
-             can read. That is routine after a leader change",
+            "{} replaces its entries with the leader's, and keeps its former log as {}. No client was told that the \
+             replaced writes succeeded, unless a node has run from an old copy of its directory. If so, `dump` and \
+             `recover` can read them in that file",
             self.identity.node,
             folder.path(&wal)
         );

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::SECOND;
 use super::stage::{N1, N2, N3, Stage, set, settings};
 use super::world::Without;
+use super::{MILLISECOND, SECOND};
 use crate::addons::server::recovery::{Recovery, Survivor};
 use crate::addons::server::tests::folder::Memory;
 use crate::addons::server::{Goal, IfExists};
@@ -21,7 +21,8 @@ fn fork_without_n3(compacts: bool) -> Stage {
     if compacts {
         stage.take_snapshot(N3);
     }
-    stage.world.run_for(SECOND).unwrap();
+    // A node stores its commit index almost at once.
+    stage.world.run_for(5 * MILLISECOND).unwrap();
     stage.world.kill(N3);
 
     for (id, copy) in copies {
@@ -103,7 +104,7 @@ fn a_node_without_its_commit_index_follows_and_keeps_its_former_log() {
 fn a_node_that_was_only_behind_installs_a_snapshot_and_keeps_nothing() {
     let mut stage = Stage::new(settings(), Without::Nothing, N1);
     stage.take_snapshot(N3);
-    // n3 has this write, but hasn't stored that it is committed.
+    // n3 has this write, but doesn't know that it is committed.
     stage.put(N1, "x", "before");
     stage.world.kill(N3);
     stage.reach(N2, Goal::Leader(N2));
@@ -130,5 +131,5 @@ fn a_deposed_leader_is_repaired_and_goes_on_serving() {
     stage.world.network.cuts.clear();
     assert!(stage.value_at(N1).starts_with("later"));
     stage.world.run_for(SECOND).unwrap();
-    assert_eq!(stage.count_printed("That is routine after a leader change"), 1);
+    assert_eq!(stage.count_printed("keeps its former log"), 1);
 }
