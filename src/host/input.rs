@@ -1,15 +1,14 @@
 //! Reads a user's file, or standard input for `-`, as people and their programs save it.
 //!
-//! Editors and shells on Windows write UTF-16, Windows-1252, byte order marks and CRLF. All of these become plain UTF-8
-//! with `\n` here, so that no parser has to know them. Each kind of file has a limit, because a path can name a device
-//! that never ends.
+//! A file is UTF-8, unless a byte order mark says that it is UTF-16. No other encoding is guessed, because a wrong
+//! guess garbles the text without an error. Each kind of file has a limit, because a path can name a device that never
+//! ends.
 
-use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use encoding_rs::UTF_8;
 
 use crate::host::file_kind::FileKind;
 use crate::scenario::Scenario;
@@ -33,7 +32,7 @@ pub(crate) const SCENARIO: Kind = Kind {
 };
 
 /// How much of a file is looked at to recognize it, if it is too large or no text.
-const START_BYTES: u64 = 1 << 16;
+const START_BYTES: usize = 1 << 16;
 const MEGABYTE: u64 = 1 << 20;
 
 pub(crate) fn is_standard_input(path: impl AsRef<Path>) -> bool {
@@ -47,27 +46,15 @@ pub(crate) fn name(path: impl AsRef<Path>) -> String {
 
 /// The text of a file, without byte order marks, and with `\n` at the end of each line.
 pub(crate) fn read_text(path: impl AsRef<Path>, kind: Kind) -> Result<String, Refused> {
-    read_with_warning(path, kind).map(|(text, _)| text)
-}
-
-/// Like [`read_text`], with a warning if the encoding is a guess.
-pub(crate) fn read_with_warning(path: impl AsRef<Path>, kind: Kind) -> Result<(String, Option<String>), Refused> {
     let path = path.as_ref();
-    let Kind { expected, max_megabytes, .. } = kind;
-    let unreadable = |why: &str| format!("cannot read {}: {why} (expected {expected})", name(path));
-    let warning = |line| {
-        let why = "this line is not UTF-8, so it was read as Windows-1252: save the file as UTF-8";
-        format!("{}:{line}: {why}", name(path))
-    };
+    let unreadable = |why: &str| format!("cannot read {}: {why} (expected {})", name(path), kind.expected);
     let mut bytes = Vec::new();
-    let result = read_bytes(path, max_megabytes * MEGABYTE, &mut bytes);
-    let start = readable_start(&bytes);
-    let problem = match result {
+    let problem = match read_bytes(path, kind.max_megabytes * MEGABYTE, &mut bytes) {
         Ok(()) => match packer_of(&bytes) {
             Some(packer) => format!("{} is compressed with {packer}: decompress it first", name(path)),
-            None => match decode(bytes) {
-                Some((text, guessed)) => return Ok((text, guessed.map(warning))),
-                None => unreadable("it is not a text file, or it is corrupt"),
+            None => match decode(path, &bytes) {
+                Ok(text) => return Ok(text),
+                Err(Refused(why)) => why,
             },
         },
         Err(error) => match error.kind() {
@@ -77,6 +64,7 @@ pub(crate) fn read_with_warning(path: impl AsRef<Path>, kind: Kind) -> Result<(S
             _ => unreadable(&error.to_string()),
         },
     };
+    let (start, ..) = UTF_8.decode(&bytes[..bytes.len().min(START_BYTES)]);
     check_kind(path, &start, kind)?;
     Err(Refused(problem))
 }
@@ -100,16 +88,6 @@ pub(crate) fn check_size(path: impl AsRef<Path>, text: &str, kind: Kind) -> Resu
 
 fn too_large(path: &Path, Kind { expected, max_megabytes, .. }: Kind) -> String {
     format!("{} is too large: the limit is {max_megabytes} MB (expected {expected})", name(path))
-}
-
-/// The start of any file as text, with replacement characters for what is none.
-fn readable_start(bytes: &[u8]) -> String {
-    let start = &bytes[..bytes.len().min(usize::try_from(START_BYTES).unwrap_or(usize::MAX))];
-    // Binary files are full of zeros, too. Those that can be recognized begin with two characters of ASCII.
-    let has_zero_first = start.iter().take(2).any(|byte| *byte == 0);
-    let encoding = if has_zero_first { unmarked_utf16(start).unwrap_or(UTF_8) } else { UTF_8 };
-    // A byte order mark overrides the encoding.
-    encoding.decode(start).0.into_owned()
 }
 
 /// The program that has compressed a file, by its first bytes.
@@ -136,7 +114,7 @@ fn read_bytes(path: &Path, limit: u64, bytes: &mut Vec<u8>) -> io::Result<()> {
 /// is the length that the source claims. Pipes and devices claim 0, and may never end.
 fn read_up_to(source: impl Read, size: u64, limit: u64, bytes: &mut Vec<u8>) -> io::Result<()> {
     if size > limit {
-        source.take(START_BYTES).read_to_end(bytes)?;
+        source.take(START_BYTES as u64).read_to_end(bytes)?;
         return Err(ErrorKind::FileTooLarge.into());
     }
     bytes.try_reserve_exact(usize::try_from(size).map_err(|_| ErrorKind::FileTooLarge)?)?;
@@ -146,43 +124,23 @@ fn read_up_to(source: impl Read, size: u64, limit: u64, bytes: &mut Vec<u8>) -> 
     if has_more { Err(ErrorKind::FileTooLarge.into()) } else { Ok(()) }
 }
 
-/// The text, and the number of the first line that was read as Windows-1252. None if the bytes are no text. The page
-/// decodes dropped files by the same rules.
-fn decode(bytes: Vec<u8>) -> Option<(String, Option<usize>)> {
-    let mut guessed = None;
-    let mut text = match Encoding::for_bom(&bytes).or_else(|| Some((unmarked_utf16(&bytes)?, 0))) {
-        Some((encoding, mark)) => {
-            encoding.decode_without_bom_handling_and_without_replacement(&bytes[mark..]).map(Cow::into_owned)?
-        }
-        None => String::from_utf8(bytes).unwrap_or_else(|error| {
-            let before = String::from_utf8_lossy(&error.as_bytes()[..error.utf8_error().valid_up_to()]);
-            guessed = Some(before.replace("\r\n", "\n").split(['\r', '\n']).count());
-            error.as_bytes().split_inclusive(|byte| *byte == b'\n').map(decode_line).collect()
-        }),
-    };
+/// The text of the file at `path`, with `\n` at the end of each line. The web app has the same rule in
+/// `www/core/model/decode-text.js`.
+pub(crate) fn decode(path: &Path, bytes: &[u8]) -> Result<String, Refused> {
+    // A byte order mark overrides the encoding.
+    let (text, _, is_malformed) = UTF_8.decode(bytes);
+    let mut text = text.into_owned();
     // Files that were joined have byte order marks in the middle.
     for line_end in ["\r\n", "\r", "\n\u{feff}"] {
         if text.contains(line_end) {
             text = text.replace(line_end, "\n");
         }
     }
-    (!text.contains('\0')).then_some((text, guessed))
-}
-
-/// Each line has its own encoding, because a file may have been joined from several.
-fn decode_line(line: &[u8]) -> Cow<'_, str> {
-    str::from_utf8(line).map_or_else(|_| WINDOWS_1252.decode_without_bom_handling(line).0, Cow::from)
-}
-
-/// In UTF-16, one of the two bytes of each ASCII character is 0. A text counts as such if over a quarter of its first
-/// 512 characters look like that, which leaves room for other alphabets.
-fn unmarked_utf16(bytes: &[u8]) -> Option<&'static Encoding> {
-    let start = &bytes[..bytes.len().min(1024)];
-    let zeros_from = |first: usize| start.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
-    [(1, UTF_16LE), (0, UTF_16BE)]
-        .into_iter()
-        .find(|(first, _)| zeros_from(*first) > start.len() / 8)
-        .map(|(_, found)| found)
+    // Zeros are valid UTF-8, but only binary files and UTF-16 without a byte order mark have them.
+    let invalid = if is_malformed { text.find(['\0', char::REPLACEMENT_CHARACTER]) } else { text.find('\0') };
+    let Some(offset) = invalid else { return Ok(text) };
+    let line = text[..offset].matches('\n').count() + 1;
+    Err(Refused(format!("{}:{line}: this is not UTF-8 text: save the file as UTF-8", name(path))))
 }
 
 #[cfg(test)]
@@ -201,21 +159,26 @@ mod tests {
             ("CR", text.replace('\n', "\r").into()),
             ("UTF-16LE with a mark", utf16(&marked, u16::to_le_bytes)),
             ("UTF-16BE with a mark", utf16(&marked, u16::to_be_bytes)),
-            ("UTF-16LE", utf16(text, u16::to_le_bytes)),
-            ("UTF-16BE", utf16(text, u16::to_be_bytes)),
-            ("Windows-1252", b"title = \"Caf\xe9 \x93\x80\x94\"\n\nseed = 1\n".to_vec()),
         ] {
-            assert_eq!(decode(bytes), Some((text.into(), (way == "Windows-1252").then_some(1))), "{way}");
+            assert_eq!(decode("f".as_ref(), &bytes), Ok(text.into()), "{way}");
         }
-        assert_eq!(decode(b"Caf\xc3\xa9\nCaf\xe9".to_vec()), Some(("Café\nCafé".into(), Some(2))));
-        assert_eq!(decode(b"a\r\nb\rc\n\xe9".to_vec()), Some(("a\nb\nc\né".into(), Some(4))));
-        assert_eq!(decode(Vec::new()), Some((String::new(), None)));
+        for text in ["", "\u{fffd}"] {
+            assert_eq!(decode("f".as_ref(), text.as_bytes()), Ok(text.into()));
+        }
     }
 
     #[test]
-    fn binary_and_damaged_files_are_no_text() {
-        for bytes in [&b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR"[..], &[0; 64], b"\xff\xfea\0b", b"\xef\xbb\xbfCaf\xe9"] {
-            assert_eq!(decode(bytes.to_vec()), None, "{bytes:?}");
+    fn any_other_encoding_is_rejected_with_its_line() {
+        for (way, bytes, line) in [
+            ("GBK", &b"seed = 1\ntitle = '\xd1\xa1\xbe\xd9'"[..], 2),
+            ("Windows-1252", b"a\r\nb\rc\nCaf\xe9", 4),
+            ("UTF-16 without a mark", b"a\0\n\0", 1),
+            ("UTF-16 that is cut off", b"\xff\xfea\0\n\0b", 2),
+            ("a wrong mark", b"\xef\xbb\xbfCaf\xe9", 1),
+            ("a picture", b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR", 1),
+        ] {
+            let expected = format!("f:{line}: this is not UTF-8 text: save the file as UTF-8");
+            assert_eq!(decode("f".as_ref(), bytes), Err(Refused(expected)), "{way}");
         }
     }
 

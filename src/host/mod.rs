@@ -8,7 +8,7 @@
 //!
 //! # Input and output
 //!
-//! A user's file enters through [`input`], which knows the usual encodings and has a limit for each kind of file. Text
+//! A user's file enters through [`input`], which decodes it and has a limit for each kind of file. Text
 //! and result files leave through [`output`], which never writes over an input, and replaces a file completely or not
 //! at all. A test in `tests/native/cli/printing.rs` lists the few files that write in another way: those that keep the
 //! state of a room server or a node, build the page or write a new crate, and `steer`, which takes over the terminal.

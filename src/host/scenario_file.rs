@@ -68,16 +68,12 @@ pub(crate) fn read_scenario(file: &str) -> Result<Scenario, Refused> {
 }
 
 pub(crate) fn parse_file(file: &str) -> Result<Scenario, Refused> {
-    let (text, warning) = read_with_warning(file)?;
-    warning.iter().for_each(warn);
-    parse(file, &text)
+    parse(file, &read_text(file)?)
 }
 
 /// Reads a scenario that will not run, so the terms in which its nodes would start are not worth a note.
 pub(crate) fn read_settings(file: &str) -> Result<Settings, Refused> {
-    let (text, warning) = read_with_warning(file)?;
-    warning.iter().for_each(warn);
-    Ok(parse_and_warn(file, &text)?.settings)
+    Ok(parse_and_warn(file, &read_text(file)?)?.settings)
 }
 
 /// The number in the file of the line that has failed. `index` is its place in the script, if it is a line.
@@ -86,8 +82,13 @@ pub(crate) fn failed_line(file: &str, scenario: &Scenario, index: usize, failure
     let next = scenario.script.get(index)?;
     // A failed `expect` is quoted without the `at` or `when` before it.
     let is_quoted = next.to_string() == *line || next.action.as_ref().is_some_and(|action| action.to_string() == *line);
+    if is_quoted { line_number(file, scenario, index) } else { None }
+}
+
+/// The number in the file of the line at `index` of the script.
+pub(crate) fn line_number(file: &str, scenario: &Scenario, index: usize) -> Option<usize> {
     // A pipe cannot be read again.
-    if !is_quoted || !Path::new(file).is_file() {
+    if !Path::new(file).is_file() {
         return None;
     }
     scenario.line_number(&read_text(file).ok()?, index)
@@ -97,17 +98,13 @@ pub(crate) fn warn(warning: impl Display) {
     output::report(format!("warning: {warning}"));
 }
 
-pub(crate) fn read_text(file: &str) -> Result<String, Refused> {
-    read_with_warning(file).map(|(text, _)| text)
-}
-
 /// A file wins over a shipped scenario with the same name.
-fn read_with_warning(file: &str) -> Result<(String, Option<String>), Refused> {
+pub(crate) fn read_text(file: &str) -> Result<String, Refused> {
     let shipped = scenario::shipped().iter().find(|(name, _)| *name == file).map(|(_, text)| *text);
     if let Some(text) = shipped.or_else(|| bug_runs::stored_run(file))
         && !Path::new(file).exists()
     {
-        return Ok((text.to_string(), None));
+        return Ok(text.to_string());
     }
-    input::read_with_warning(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &suggest(file)))
+    input::read_text(file, input::SCENARIO).map_err(|Refused(why)| Refused(why + &suggest(file)))
 }

@@ -15,9 +15,8 @@ const drop = (page, bytes) =>
 
 test('a dropped scenario and a dropped lecture open, and say what looks like a mistake', async ({ page }) => {
   await openPage(page, '?view=stage');
-  await drop(page, Buffer.from(`script = '''\r\nSay \x93Für S1.\x94\r\nput c1 a "v1"\r\n'''`, 'latin1'));
+  await drop(page, Buffer.from(`script = '''\r\nSay “Für S1.”\r\nput c1 a "v1"\r\n'''`));
   await expect(page.getByText('Line 3: the quotation marks are treated as part of the value')).toBeVisible();
-  await expect(page.getByText('Line 2: this line is not valid UTF-8')).toBeVisible();
   expect((await readSession(page, 'scenario')).lines[0]).toBe('say "Für S1."');
 
   await drop(page, Buffer.from('\ufefftitle = “Mine”\n  [[part]]\n  scenario = "election"\n  notes = {}', 'utf16le'));

@@ -4,6 +4,7 @@ import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { decodeOrThrow } from '../../www/core/model/decode-text.js';
 import { findScene } from '../../www/core/model/scene-ids.js';
 import { openWasm } from '../shared/simulation.mjs';
 
@@ -69,7 +70,7 @@ function anchorsIn(text, original) {
  * @param {string} path of a lesson
  */
 export async function readParts(path) {
-  const source = new TextDecoder().decode(await readFile(path)).replaceAll('\r\n', '\n');
+  const source = decodeOrThrow(await readFile(path), path);
   const [, head = '', ...parts] = source.split(/^---\n/m);
   return { head, text: parts.join('---\n') };
 }

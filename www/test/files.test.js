@@ -38,8 +38,8 @@ test('a file may contain a scenario or a link', async () => {
 test('other files get an error with their name', async () => {
   const errorOf = async (/** @type {File} */ file) => (await readScenarioFile(wasm, file)).error ?? '';
   const picture = createFile(new Uint8Array([0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10, 0, 0, 0, 13, 0, 0]), 'x.png');
-  assert.match(await errorOf(picture), /“x.png” is not a text/);
-  assert.match(await errorOf(createFile('a\0b')), /not a text/);
+  assert.match(await errorOf(picture), /^“x.png”, line 1: this is not UTF-8 text. Save the file as UTF-8.$/);
+  assert.match(await errorOf(createFile('a\0b')), /not UTF-8 text/);
   assert.match(await errorOf(createFile('x'.repeat(MAX_BYTES + 1))), /the limit for a story is 10 MB/);
   const folder = Object.assign(createFile(TEXT, 'folder'), { arrayBuffer: () => Promise.reject(new Error('no')) });
   assert.match(await errorOf(folder), /Cannot read “folder”/);

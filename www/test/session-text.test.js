@@ -105,7 +105,7 @@ test('a file is a scenario for other readers, and opens whole however an editor 
   plain.tick(0);
   assert.equal(plain.view().hash, page.session.view.hash);
 
-  const utf16 = decodeText(Buffer.from(`\ufeff${text}`, 'utf16le'), assert.fail);
+  const utf16 = decodeText(Buffer.from(`\ufeff${text}`, 'utf16le')).text;
   for (const saved of [text.replaceAll('\n', '\r\n'), `# Mine\n${text.trimEnd()}`, utf16]) {
     const opened = await openInNewPage(t, saved, inRing);
     assert.deepEqual([branchNames(opened), opened.app.feedback('caption')], [branchNames(page), '']);

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { fileTexts } from '../core/model/texts/files.js';
 import { Session } from '../core/session/session.js';
 import { readScenarioFile } from '../core/dialogs/files.js';
 import { decodeText } from '../core/model/decode-text.js';
@@ -30,7 +29,7 @@ async function play(row) {
   const result = [title, lines.filter((line) => /^(say|ask)/.test(line)), session.view.hash];
   return {
     result: JSON.stringify(result),
-    notice: file.warning ?? session.notice,
+    notice: session.notice,
     fails: Boolean(session.scriptPosition.failed),
   };
 }
@@ -70,13 +69,12 @@ test('spelling that is almost right is repaired, and a wrong word gets a suggest
   assert.match((await play(script('crahs n1'))).error, /^story:2:1: .*Did you mean `crash`/);
 });
 
-test('each line of a file has its own encoding', () => {
-  const warnings = [];
-  const text = decodeText(Buffer.from('Caf\xc3\xa9\r\nCaf\xe9', 'latin1'), (line) =>
-    warnings.push(fileTexts('en').file.notUtf8({ line })),
-  );
-  assert.equal(text, 'Café\nCafé');
-  assert.match(warnings.join('\n'), /^Line 2: .* read as Windows-1252\. .*$/);
+test('a file that is not UTF-8 is rejected with its line', () => {
+  const decoded = (bytes) => decodeText(Buffer.from(bytes, 'latin1'));
+  // The second line is Chinese in GBK, and then UTF-16 without a byte order mark.
+  assert.deepEqual(decoded('Caf\xc3\xa9\r\n\xd1\xa1\xbe\xd9'), { invalidLine: 2 });
+  assert.deepEqual(decoded('a\rb\0'), { invalidLine: 2 });
+  assert.deepEqual(decoded('\xef\xbf\xbd'), { text: '\ufffd' });
 });
 
 test('no shipped scenario gets a warning', () => {

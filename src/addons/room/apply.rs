@@ -46,10 +46,9 @@ impl Apply {
                     .to_string(),
             ));
         }
-        let (files, warnings) = server::read_definitions(self.files.iter())?;
+        let files = server::read_definitions(self.files.iter())?;
         Definitions::check(&files).map_err(Refused)?;
-        let mut applied: Applied = self.server.connect()?.request(Command::Apply { files })?;
-        applied.warnings.splice(..0, warnings);
+        let applied: Applied = self.server.connect()?.request(Command::Apply { files })?;
         if self.json {
             println!("{}", json!(applied));
         } else {

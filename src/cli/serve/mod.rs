@@ -128,9 +128,8 @@ impl Serve {
 }
 
 fn read_file(file: &str) -> Result<Part, Refused> {
-    let (text, warning) = input::read_with_warning(file, SERVED_INPUT)?;
+    let text = input::read_text(file, SERVED_INPUT)?;
     input::check_kind(file, &text, SERVED_INPUT)?;
-    warning.iter().for_each(scenario_file::warn);
     let kind = FileKind::of(&text);
     // Other JSON may be a damaged run, which gets the message of its own reader.
     if matches!(kind, Some(FileKind::TestRun | FileKind::OtherJson)) {

@@ -42,14 +42,6 @@ fn serve_once<T: Send + 'static>(answer: impl FnOnce(TcpStream) -> T + Send + 's
 }
 
 #[test]
-fn apply_warns_about_a_guessed_encoding() {
-    let server = RoomServer::start(&[]);
-    std::fs::write(server.path("old.toml"), b"seed = 2\ntitle = \"\xc2\xfb\xe1\xee\xf0\"").unwrap();
-    let (status, _, said) = server.run(&["apply", "old.toml"]);
-    assert!(status == 0 && said.contains("warning: old.toml:2: this line is not UTF-8"), "{said}");
-}
-
-#[test]
 fn apply_counts_revisions_and_a_running_room_keeps_its_own() {
     let server = with_files(RoomServer::start(&[]));
     let mut overview = server.overview();

@@ -74,8 +74,8 @@ fn scenarios_and_histories_are_sent_to_each_other_s_commands() {
 fn size_and_encoding_do_not_hide_the_kind() {
     let folder = empty_folder("large_foreign_files");
     let large = TEST_RUN.to_string() + &" ".repeat(11 << 20);
-    let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
-    for bytes in [utf16(TEST_RUN), utf16(&large), utf16(&format!("\u{feff}{large}")), large.into()] {
+    let utf16 = |text: &str| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
+    for bytes in [utf16(TEST_RUN), utf16(&large), large.into()] {
         assert_contains(&refusal(&folder, "replay", &bytes), &["this is a run saved by `test`"]);
     }
 }

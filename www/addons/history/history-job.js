@@ -1,6 +1,6 @@
 // The worker's side of the dialog "Check a history". The history stays open from one job to the next.
 
-import { decodeText } from '../../core/model/decode-text.js';
+import { decodeOrThrow } from '../../core/model/decode-text.js';
 import { takePanicText } from '../../core/model/errors.js';
 
 /** The bytes, the text and its copy in wasm must fit into a tab, and a text ends at 512 MB in Chrome. */
@@ -48,7 +48,5 @@ function readText(file, readBytes) {
       cause,
     });
   }
-  const text = decodeText(bytes);
-  if (text === undefined) throw new Error(`${name} is not a text file. If it is compressed, unpack it first.`);
-  return text;
+  return decodeOrThrow(bytes, name);
 }

@@ -29,15 +29,14 @@ export const applyFiles = (actions, chosen) =>
     const texts = textsOf(actions);
     if (chosen.length === 0) throw new Error(texts.onlyFiles);
     if (chosen.reduce((sum, file) => sum + file.size, 0) > MAX_BYTES) throw new Error(texts.tooLarge);
-    /** @type {string[]} */
-    const guesses = [];
     const read = async (/** @type {File} */ file) => {
-      const bytes = await file.arrayBuffer().catch(() => undefined);
-      const { notUtf8 } = fileTexts(actions.language.tag).file;
       const { name } = file;
-      const text =
-        bytes && decodeText(bytes, (line) => guesses.push(texts.warning({ name, warning: notUtf8({ line }) })));
-      if (text === undefined) throw new Error(texts.notText({ name }));
+      const bytes = await file.arrayBuffer().catch((cause) => {
+        throw new Error(texts.unreadable({ name }), { cause });
+      });
+      const { text, invalidLine } = decodeText(bytes);
+      if (text === undefined)
+        throw new Error(fileTexts(actions.language.tag).file.notUtf8({ name, line: invalidLine }));
       return { name, text };
     };
     const files = await Promise.all(chosen.map(read));
@@ -46,7 +45,7 @@ export const applyFiles = (actions, chosen) =>
     );
     const { created, updated, unchanged, warningKinds } = applied;
     const warnings = applied.warnings.map((text, at) => serverText(warningKinds?.[at], actions.language.tag) ?? text);
-    return [texts.applied({ created, updated, unchanged }), ...guesses, ...warnings].join('\n');
+    return [texts.applied({ created, updated, unchanged }), ...warnings].join('\n');
   });
 
 /**

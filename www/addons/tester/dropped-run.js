@@ -2,6 +2,7 @@
 //
 // It can have many megabytes, for which only IndexedDB has room. Only the last file is kept.
 
+import { readStart } from '../../core/model/decode-text.js';
 import { randomId } from '../../core/widgets/random-id.js';
 
 const DATABASE = 'raft-playground.test-run';
@@ -58,11 +59,4 @@ export const findRun = (id) =>
  *
  * @param {File} file
  */
-export const isTestRun = (file) =>
-  file
-    .slice(0, SAMPLE)
-    .text()
-    .then(
-      (start) => start.replaceAll('\0', '').includes('"raft-playground-test"'),
-      () => false,
-    );
+export const isTestRun = async (file) => (await readStart(file, SAMPLE)).includes('"raft-playground-test"');

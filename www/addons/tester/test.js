@@ -6,7 +6,7 @@
 // `?run=NAME` opens the file that `serve` offers, and `?dropped=ID` the one that was dropped on another page.
 
 import { loadWorkerPackage } from '../../core/session/wasm.js';
-import { decodeText } from '../../core/model/decode-text.js';
+import { decodeOrThrow } from '../../core/model/decode-text.js';
 import { errorMessage, isRefusal } from '../../core/model/errors.js';
 import { InputQueue } from '../../core/session/input-queue.js';
 import { StoryPlayer } from '../../views/story/player.js';
@@ -54,9 +54,7 @@ async function readRun(file) {
   const bytes = await file.arrayBuffer().catch((cause) => {
     throw new Error(`Cannot read ${name}. It may be a directory, or it may have been deleted.`, { cause });
   });
-  const text = decodeText(bytes);
-  if (text === undefined) throw new Error(`${name} is not a text file. If it is compressed, unpack it first.`);
-  return new TestRun(name, text);
+  return new TestRun(name, decodeOrThrow(bytes, name));
 }
 
 /** @param {string} [title] none to ask for a file instead */

@@ -3,7 +3,7 @@
 import { fileTexts } from '../model/texts/files.js';
 import { sizeError, textSizeError } from '../session/open-scenario.js';
 import { readPastedText } from '../session/share-link.js';
-import { decodeText } from '../model/decode-text.js';
+import { decodeText, readStart } from '../model/decode-text.js';
 import { failureTexts } from './texts/failures.js';
 
 /** @typedef {import('../session/share-link.js').TextOrError} TextOrError */
@@ -53,13 +53,10 @@ export async function readScenarioFile(wasm, file, tag = 'en') {
   } catch {
     return { error: texts.unreadable({ name }) };
   }
-  /** @type {string | undefined} */
-  let warning;
-  const text = decodeText(bytes, (line) => (warning = fileTexts(tag).file.notUtf8({ line })));
-  if (text === undefined) return { error: texts.noText({ name }) };
+  const { text, invalidLine } = decodeText(bytes);
+  if (text === undefined) return { error: fileTexts(tag).file.notUtf8({ name: file.name, line: invalidLine }) };
   // The file may contain a link.
-  const result = await readPastedText(text, tag);
-  return warning ? { ...result, warning } : result;
+  return readPastedText(text, tag);
 }
 
 /** A log of Jepsen can have this many bytes before its first request. */
@@ -74,12 +71,7 @@ const HISTORY_SAMPLE = 2 ** 18;
 export async function findHistory({ files, text }) {
   if (files.length > 1) return undefined;
   const file = files[0] ?? new File([text], 'dropped text');
-  const sample = await file
-    .slice(0, HISTORY_SAMPLE)
-    .text()
-    .catch(() => '');
-  // This is enough to read ASCII in UTF-16.
-  const start = sample.replaceAll('\0', '').replaceAll('\ufffd', '').trimStart();
+  const start = (await readStart(file, HISTORY_SAMPLE)).trimStart();
   const hasData = /^(;|([[(]\s*)?(\{|;|#jepsen\.\S+\{))/.test(start);
   const hasSetting = /^[ \t]*[\w.]+ *=/m.test(start);
   const isLikely = /\s:invoke\s/.test(start) || /\.(edn|jsonl?|ndjson|log)$/i.test(file.name);

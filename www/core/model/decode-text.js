@@ -1,59 +1,67 @@
-// Turns the bytes of a user's file into text, by the rules of the command line (`src/host/input.rs`).
-
-/** How many bytes decide whether a file without a byte order mark is UTF-16. */
-const SAMPLE_SIZE = 1024;
-const LINE_FEED = 10;
-const [UTF_8, WINDOWS_1252] = ['utf-8', 'windows-1252'].map((name) => new TextDecoder(name));
+// Turns the bytes of a user's file into text, by the rule of the command line (`src/host/input.rs`): a file is UTF-8,
+// unless a byte order mark says that it is UTF-16.
 
 /**
- * @param {Uint8Array} bytes
- * @returns {string | undefined} the encoding that the file names, or shows by its zeros
- */
-function encodingOf(bytes) {
-  const [first, second, third] = bytes;
-  if (first === 0xef && second === 0xbb && third === 0xbf) return 'utf-8';
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  if (first === 0xfe && second === 0xff) return 'utf-16be';
-  const sample = bytes.subarray(0, SAMPLE_SIZE);
-  const hasZeros = (/** @type {number} */ parity) =>
-    sample.filter((byte, at) => byte === 0 && at % 2 === parity).length * 8 > sample.length;
-  if (hasZeros(1)) return 'utf-16le';
-  return hasZeros(0) ? 'utf-16be' : undefined;
-}
-
-/**
- * Each line has its own encoding, because a file may have been joined from several.
+ * `TextDecoder` removes a byte order mark, but doesn't choose the encoding by it.
  *
- * @param {Uint8Array} line
+ * @param {ArrayBuffer | Uint8Array} buffer
+ * @param {TextDecoderOptions} [options]
  */
-function decodeLine(line) {
-  const text = UTF_8.decode(line);
-  return text.includes('\ufffd') ? WINDOWS_1252.decode(line) : text;
+function decode(buffer, options) {
+  const bytes = new Uint8Array(buffer);
+  let encoding = 'utf-8';
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) encoding = 'utf-16le';
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) encoding = 'utf-16be';
+  return new TextDecoder(encoding, options).decode(bytes).replace(/\r\n?/g, '\n');
 }
 
 /**
- * @param {ArrayBuffer} buffer
- * @param {(line: number) => void} [warn] gets the first line whose encoding is a guess
- * @returns {string | undefined} with `\n` at the ends of lines; undefined if the file is damaged, or no text
+ * @param {string} text
+ * @param {RegExp} pattern
  */
-export function decodeText(buffer, warn) {
-  const bytes = new Uint8Array(buffer);
-  const encoding = encodingOf(bytes);
+const firstLineWith = (text, pattern) => text.slice(0, text.search(pattern)).split('\n').length;
+
+/**
+ * @param {ArrayBuffer | Uint8Array} bytes
+ * @returns {{ text: string, invalidLine?: undefined } | { text?: undefined, invalidLine: number }} the text with `\n`
+ *   at the ends of its lines, or the first line that is not text
+ */
+export function decodeText(bytes) {
   let text;
   try {
-    text = new TextDecoder(encoding ?? 'utf-8', { fatal: true }).decode(bytes);
+    text = decode(bytes, { fatal: true });
   } catch {
-    if (encoding) return undefined;
-    const line = UTF_8.decode(bytes)
-      .split('\ufffd', 1)[0]
-      .split(/\r\n?|\n/).length;
-    warn?.(line);
-    text = '';
-    for (let start = 0, end; start < bytes.length; start = end) {
-      end = bytes.indexOf(LINE_FEED, start) + 1 || bytes.length;
-      text += decodeLine(bytes.subarray(start, end));
-    }
+    return { invalidLine: firstLineWith(decode(bytes), /[\0\ufffd]/) };
   }
+  // Zeros are valid UTF-8, but only binary files and UTF-16 without a byte order mark have them.
+  if (text.includes('\0')) return { invalidLine: firstLineWith(text, /\0/) };
   // Files that were joined have a byte order mark at the start of a line.
-  return text.includes('\0') ? undefined : text.replace(/\r\n?/g, '\n').replace(/^\ufeff/gm, '');
+  return { text: text.replace(/^\ufeff/gm, '') };
 }
+
+/**
+ * Like `decodeText`, but throws an error in English.
+ *
+ * @param {ArrayBuffer | Uint8Array} bytes
+ * @param {string} name of the file
+ */
+export function decodeOrThrow(bytes, name) {
+  const { text, invalidLine } = decodeText(bytes);
+  if (text === undefined) {
+    throw new Error(`${name}, line ${invalidLine}: this is not UTF-8 text. Save the file as UTF-8.`);
+  }
+  return text;
+}
+
+/**
+ * The start of a file, from which to recognize its kind. It may end within a character, so nothing is rejected.
+ *
+ * @param {Blob} file
+ * @param {number} size in bytes
+ * @returns {Promise<string>} empty if the file can't be read, which its reader will report
+ */
+export const readStart = (file, size) =>
+  file
+    .slice(0, size)
+    .arrayBuffer()
+    .then(decode, () => '');

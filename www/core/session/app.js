@@ -542,7 +542,7 @@ export class App {
   async openSaved(place, saved, { isPaused = false, warning } = {}) {
     const { session, language } = this;
     const { text = '' } = saved.run;
-    if (session.wasm.is_lecture(text) && this.show('lecture', { text, warning })) return DONE;
+    if (session.wasm.is_lecture(text) && this.show('lecture', { text })) return DONE;
 
     const hadFailed = session.failure !== undefined;
     const result = await Session.withResults(session).open(saved);

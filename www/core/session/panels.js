@@ -111,7 +111,7 @@
  * Lectures, and the switches of the display.
  *
  * @typedef {{
- *   lecture: { text: string, warning?: string },
+ *   lecture: { text: string },
  *   'ask-audience': undefined,
  *   presenter: undefined,
  *   pen: undefined,

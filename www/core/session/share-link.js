@@ -14,10 +14,7 @@ const FORMAT = 1;
 /** Data is unpacked in pieces of this size, because a browser finishes a piece before it can stop. */
 const PIECE_SIZE = 1024;
 
-/**
- * @typedef {({ text: string, error?: undefined } | { error: string, text?: undefined }) & { warning?: string }}
- *   TextOrError
- */
+/** @typedef {{ text: string, error?: undefined } | { error: string, text?: undefined }} TextOrError */
 /** @typedef {keyof ReturnType<typeof fileTexts>['link']} Problem */
 /** @typedef {{ text: string, problem?: undefined } | { problem: Problem, text?: undefined }} TextOrProblem */
 

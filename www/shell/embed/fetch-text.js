@@ -1,6 +1,6 @@
 // Loads the file of a scenario. A figure that only plays a recording never needs this.
 
-import { decodeText } from '../../core/model/decode-text.js';
+import { decodeOrThrow } from '../../core/model/decode-text.js';
 import { texts } from './source-errors.js';
 
 /**
@@ -15,7 +15,5 @@ export async function fetchText(url, advice) {
     const failure = texts.errorStatus(url.href, response.status);
     throw new Error(response.status === 404 ? `${failure} ${advice}` : failure);
   }
-  const text = decodeText(await response.arrayBuffer());
-  if (text === undefined) throw new Error(texts.noText(url.href));
-  return text;
+  return decodeOrThrow(await response.arrayBuffer(), url.href);
 }

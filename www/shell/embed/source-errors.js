@@ -1,7 +1,6 @@
 // What the element tells an author whose scenario can't be read. A figure that plays a recording doesn't load this.
 
 export const texts = {
-  noText: (/** @type {string} */ url) => `${url} is not a text file.`,
   noResponse: (/** @type {string} */ url) =>
     `${url} could not be loaded. Check your connection. ` +
     'If the file is on another origin, its server must allow cross-origin requests (CORS).',

@@ -55,10 +55,10 @@ export class SharedRuns {
    * @param {TextOrError} result
    * @param {string} [file] its name
    */
-  async #open({ text, error, warning }, file) {
+  async #open({ text, error }, file) {
     const app = this.#app;
     if (text === undefined) app.setFeedback('open', error);
-    else if (await (await this.#loadWork()).openText(text, { warning, file })) {
+    else if (await (await this.#loadWork()).openText(text, file)) {
       /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog[open]'))?.close();
       return;
     }

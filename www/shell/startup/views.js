@@ -248,7 +248,7 @@ export class Views {
    *
    * @param {import('../../teaching/lecture/present.js').LectureSource} source
    */
-  async #openLecture({ name, text, warning, presenter, projector } = { name: 'ten_minutes' }) {
+  async #openLecture({ name, text, presenter, projector } = { name: 'ten_minutes' }) {
     const [{ openLecture, fetchLecture, isNewerLecture }] = await Promise.all([
       import('../../teaching/lecture/present.js').then(withTexts),
       loadLateStyles(),
@@ -261,7 +261,7 @@ export class Views {
     if (isNewerLecture(file, this.#app.session.wasm))
       return this.#refuse(fileTexts(this.#app.language.tag).newer.lecture);
     this.#frontPage?.close();
-    const source = { name, text: file, warning, presenter, projector };
+    const source = { name, text: file, presenter, projector };
     this.#lecture = await openLecture(this.#app, this.#stage, this.#page, source);
     this.#lectureFile = file;
     // The title page changes no run, but the header must name the lecture.

@@ -4,7 +4,7 @@
 //
 // Lessons and questions that this release doesn't know are kept, so a file loses nothing on its way through.
 
-import { decodeText } from '../../core/model/decode-text.js';
+import { decodeText, readStart } from '../../core/model/decode-text.js';
 import { FORMATS, isNewer } from '../../core/model/formats.js';
 import { mergeAttempts } from './attempts.js';
 import { EXAM, NO_PROGRESS, joinNames } from './progress.js';
@@ -67,8 +67,10 @@ export async function readProgressFile(file) {
   if (file.size > MAX_BYTES) return 'other';
   const bytes = await file.arrayBuffer().catch(() => undefined);
   if (!bytes) return 'unreadable';
-  const text = decodeText(bytes);
-  return text === undefined ? 'other' : parseProgress(text);
+  const { text } = decodeText(bytes);
+  if (text !== undefined) return parseProgress(text);
+  // A file that is cut off within a character is no longer UTF-8.
+  return (await readStart(file, MAX_BYTES)).includes(KIND) ? 'damaged' : 'other';
 }
 
 /**

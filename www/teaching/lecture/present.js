@@ -35,7 +35,6 @@ export { isNewerLecture } from './load-lecture.js';
  * @typedef {object} LectureSource
  * @property {string | null} [name] of a shipped lecture
  * @property {string} [text] of the file
- * @property {string} [warning] about the file
  * @property {string | null} [presenter] the ID of a lecture to join as its presenter's window
  * @property {string | null} [projector] the ID of a lecture to join as its projector
  */
@@ -305,13 +304,12 @@ function markAddress(name, window) {
  * @param {HTMLElement} page
  * @param {LectureSource} source
  */
-export async function openLecture(app, stage, page, { name, text, warning, presenter, projector }) {
+export async function openLecture(app, stage, page, { name, text, presenter, projector }) {
   const isPresenter = Boolean(presenter);
   // After a reload, the text of a lecture that was made here is no longer in the URL.
   const saved = isPresenter ? undefined : (text ?? stored('lecture'));
   const file =
     saved === undefined ? undefined : await loadLecture(saved, app.session.wasm, fetchScenario, stage.language.tag);
-  if (warning) file?.warnings?.unshift(warning);
   if (saved !== undefined) stored('lecture', saved);
   if (current && file) {
     markAddress(name);

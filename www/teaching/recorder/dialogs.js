@@ -123,7 +123,7 @@ export function askForQuestion(host, { tag, texts }, offers, own, onType) {
  * @param {HTMLElement} host
  * @param {string} tag of a language
  * @param {import('../../core/drafts/drafts.js').Drafts<Story>} drafts
- * @returns {Promise<{ story?: Story, text?: string, error?: string, warning?: string } | undefined>}
+ * @returns {Promise<{ story?: Story, text?: string, error?: string } | undefined>}
  */
 export function askForStory(host, tag, drafts) {
   const { another, untitled } = recorderTexts(tag);

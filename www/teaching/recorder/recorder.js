@@ -247,12 +247,12 @@ class Recorder {
 
   #startAnother() {
     return this.#do(async () => {
-      const { story, text, error, warning } = (await askForStory(this.#root, this.#language.tag, this.#drafts)) ?? {};
+      const { story, text, error } = (await askForStory(this.#root, this.#language.tag, this.#drafts)) ?? {};
       if (story) await this.#draft.open(story);
       if (text === undefined) return error;
       if (text.trim() === '') return fileTexts(this.#language.tag).file.nothingToRun;
       const isOpen = await this.#draft.openFile(text);
-      return isOpen ? (warning ?? this.#draft.stepWarning) : this.#words.another.notRecorded;
+      return isOpen ? this.#draft.stepWarning : this.#words.another.notRecorded;
     });
   }
 

@@ -197,8 +197,7 @@ impl Master {
     /// Applies the files. Returns the code of the room for the last one.
     fn open_room(&self, rooms: &Rooms) -> Result<Option<String>, Refused> {
         let is_file = |name: &&String| name.contains(['.', '/', '\\']) || Path::new(name).is_file();
-        let (files, warnings) = read_definitions(self.files.iter().filter(is_file))?;
-        warnings.iter().for_each(crate::host::scenario_file::warn);
+        let files = read_definitions(self.files.iter().filter(is_file))?;
         for name in self.files.iter().filter(|name| !is_file(name)) {
             rooms.text(name, None)?;
         }
@@ -220,17 +219,14 @@ impl Master {
     }
 }
 
-/// The files, and the warnings about their encodings, which a room server cannot see in their texts.
-pub(super) fn read_definitions(paths: impl Iterator<Item: AsRef<Path>>) -> Result<(Vec<File>, Vec<String>), Refused> {
+pub(super) fn read_definitions(paths: impl Iterator<Item: AsRef<Path>>) -> Result<Vec<File>, Refused> {
     let mut files = Vec::new();
-    let mut warnings = Vec::new();
     for path in paths {
-        let (text, warning) = input::read_with_warning(&path, DEFINITION_INPUT)?;
+        let text = input::read_text(&path, DEFINITION_INPUT)?;
         input::check_kind(&path, &text, DEFINITION_INPUT)?;
         files.push(File { name: input::name(&path), text });
-        warnings.extend(warning);
     }
-    Ok((files, warnings))
+    Ok(files)
 }
 
 pub(super) fn print_applied(applied: &Applied) {

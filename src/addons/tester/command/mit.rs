@@ -22,6 +22,7 @@ use std::path::{Path, PathBuf};
 
 pub(super) use self::cases::CASES;
 use self::go::Go;
+use crate::host::input;
 use crate::sim::Refused;
 
 const ADAPTER: [(&str, &str); 11] = [
@@ -228,8 +229,7 @@ fn read(file: &Path) -> Result<String, Refused> {
         )));
     }
     let bytes = fs::read(file).map_err(|error| cannot("read", file, &error))?;
-    // Go allows a byte order mark only at the very start, where the copy has a line of its own.
-    Ok(String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').into())
+    input::decode(file, &bytes)
 }
 
 fn write(file: &Path, text: &str) -> Result<(), Refused> {

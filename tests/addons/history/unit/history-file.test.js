@@ -151,6 +151,6 @@ test('without enough steps the verdict is undecided, and the requests have no nu
 
 test('a bad file gets one sentence', () => {
   assert.throws(() => open(`${inSequence([['put', 'x', '1']])}\n{"op":`), /h\.jsonl:2/);
-  assert.throws(() => open('{}\0'), /“h.jsonl” is not a text file/);
+  assert.throws(() => open('{}\0'), /“h.jsonl”, line 1: this is not UTF-8 text/);
   assert.throws(() => open('{}', undefined, { size: 2 ** 28 + 1 }), /too large: the limit is 256 MB/);
 });

@@ -389,7 +389,7 @@ test('the start page lets the presenter in, applies files, and starts, steers an
     await choose(file('mine.toml', story(3)), file('bad.toml', 'num_nodez = 3'));
     await expect(outcome).toContainText('bad.toml:1');
     await choose(file('mine.toml', story(3)), file('photo.toml', '\0'.padEnd(99)));
-    await expect(outcome).toContainText('“photo.toml” is not a text file');
+    await expect(outcome).toContainText('“photo.toml”, line 1: this is not UTF-8 text');
     await choose(file('mine.toml', `\ufeff${story(3)}`, 'utf16le'));
     await expect(outcome).toHaveText('1 created, 0 updated, 0 unchanged');
     await page.evaluate((text) => {

@@ -6,7 +6,6 @@ export const failureTexts = defineMessages('failures', {
   file: {
     name: '“{name}”',
     unreadable: 'Cannot read {name}. It may be a directory, or it may have been deleted.',
-    noText: '{name} is not a text file.',
     several: 'Drop one file, not {count}.',
     nothing: 'Drop a story file or its text.',
   },

@@ -26,7 +26,7 @@ export const fileTexts = defineMessages('files', {
     tooLarge: '{name} is too large: the limit for a story is {megabytes} MB.',
     /** The name of a pasted text, at the start of a sentence. */
     text: 'This text',
-    notUtf8: 'Line {line}: this line is not valid UTF-8, so it was read as Windows-1252. Save the file as UTF-8.',
+    notUtf8: '“{name}”, line {line}: this is not UTF-8 text. Save the file as UTF-8.',
     differs:
       'This run differs from the saved one. Either a bug was corrected after it was saved, or its text was edited.',
     older: 'This run was saved by an older version, so it may replay differently.',

@@ -196,9 +196,9 @@ function openForm({ app, work }, body, draw, showsDraft) {
     /** @type {HTMLElement | null} */ (body.querySelector('[name="open"]'))?.focus();
     body.querySelector('#share-open-error')?.scrollIntoView({ block: 'nearest' });
   };
-  const open = async (/** @type {TextOrError} */ { text, error, warning }, /** @type {string} */ file = '') => {
+  const open = async (/** @type {TextOrError} */ { text, error }, /** @type {string} */ file = '') => {
     if (text === undefined) return fail(error);
-    if (!(await work.openText(text, { warning, file }))) return fail(app.feedback('open'));
+    if (!(await work.openText(text, file))) return fail(app.feedback('open'));
     draft = '';
     closeDialog(body);
   };

@@ -68,12 +68,12 @@ export class SavedWork {
    * Opens a file or a link. A refusal is shown at the place `open`.
    *
    * @param {string} text
-   * @param {{ warning?: string, file?: string }} source a warning about the file, and its name
+   * @param {string} [file] its name
    * @returns {Promise<boolean>} whether it is open
    */
-  async openText(text, { warning, file }) {
+  async openText(text, file) {
     const app = this.#app;
-    const result = this.#showComparison(await this.whole.openText(text, warning));
+    const result = this.#showComparison(await this.whole.openText(text));
     const error = messageOf(result);
     if (error) app.setFeedback('open', file ? fileTexts(app.language.tag).file.errorInFile({ file, error }) : error);
     return isAccepted(result);

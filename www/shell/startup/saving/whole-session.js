@@ -111,13 +111,12 @@ export class WholeSession {
    * Opens a file or a link: a session, a scenario or a lecture.
    *
    * @param {string} text
-   * @param {string} [warning] about its file
    * @returns {Promise<Result>}
    */
-  async openText(text, warning) {
+  async openText(text) {
     const read = readSessionText(this.#app.session.wasm, text, this.#app.language.tag);
     if (!read.session) return refused(read.error);
-    return this.restore(read.session, [warning, read.warning].filter(Boolean).join(' '));
+    return this.restore(read.session, read.warning);
   }
 }
 
