@@ -78,7 +78,7 @@ pub(crate) struct Swarm {
     /// Disable random settings and targeted faults, and enable all other faults
     #[arg(long)]
     plain: bool,
-    /// Minimize each failure and save it as swarm-SEED.toml
+    /// Minimize each failure and save it as swarm-SEED.toml, with a number if that file exists
     #[arg(long)]
     shrink: bool,
     /// Directory for the files that --shrink saves
@@ -263,7 +263,7 @@ impl Swarm {
                 .shrink_liveness_until(SwarmConfig::start_aimed, failed.clone(), &|| stopper.should_stop())
                 .scenario(config.span)
         };
-        let file = self.out.join(format!("swarm-{}.toml", failed.settings.seed));
+        let file = output::unused_path(&self.out, &format!("swarm-{}", failed.settings.seed), "toml");
         Outputs::default().file(&file)?.write(&scenario.to_string())?;
         Ok(Some(Written { file, scenario, is_fully_shrunk: fits && stopper.stopped().is_none() }))
     }

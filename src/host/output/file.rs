@@ -108,6 +108,18 @@ impl Outputs {
     }
 }
 
+/// The path for a file that the user has not named: `STEM.EXTENSION` in `folder`, with a number if that file exists. An
+/// earlier file may have been edited, or may hold the only run that showed a rare failure.
+pub(crate) fn unused_path(folder: &Path, stem: &str, extension: &str) -> PathBuf {
+    let mut path = folder.join(format!("{stem}.{extension}"));
+    let mut number = 1;
+    while path.exists() {
+        number += 1;
+        path = folder.join(format!("{stem}-{number}.{extension}"));
+    }
+    path
+}
+
 /// An output that is complete only after [`OutputFile::finish`]. If it is dropped before, a regular file stays as it
 /// was.
 pub(crate) struct OutputFile {

@@ -22,7 +22,7 @@ mod file;
 mod streams;
 mod text;
 
-pub(crate) use file::{OutputFile, Outputs};
+pub(crate) use file::{OutputFile, Outputs, unused_path};
 pub(crate) use streams::{
     Printed, end_when_unread, exit_status, is_stdout_lost, print, print_error, print_styled, print_usage, report,
     report_loss, stderr_of_child,

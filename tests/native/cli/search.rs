@@ -27,6 +27,12 @@ fn swarm_writes_shrunk_scenarios_to_a_new_folder() {
     let [file] = &files[..] else { panic!("one file for the first failure: {files:?}") };
     assert!(file.contains("swarm-") && file.ends_with(".toml"), "{file}");
     assert_eq!(run(&["run", file]).status.code(), Some(0), "the file expects the violation");
+
+    std::fs::write(file, "edited").expect("the file can be written");
+    let again = run_with_status(1, &[&swarm[..], &[&path_text(&folder)]].concat());
+    assert_eq!(std::fs::read_to_string(file).expect("the file exists"), "edited");
+    assert_contains(&stderr(&again), &[&file.replace(".toml", "-2.toml")]);
+
     let output = run(&[&swarm[..], &[file]].concat());
     assert_eq!(output.status.code(), Some(2), "a file is not a folder");
 }

@@ -352,7 +352,8 @@ impl Test {
             to_save = last_passed_run.or(cut_short);
         }
         let Some(run) = to_save else { return Ok(None) };
-        let path = self.save.clone().unwrap_or_else(|| unused_path_for_failure(&run.test));
+        let unused_path = || output::unused_path(Path::new(""), &format!("failed-{}", run.test), "json");
+        let path = self.save.clone().unwrap_or_else(unused_path);
         let file = match requested_file {
             Some(file) => file,
             None => outputs.file(&path)?,
@@ -364,17 +365,6 @@ impl Test {
 
 fn test_names() -> PossibleValuesParser {
     PossibleValuesParser::new(all_cases().iter().map(|case| case.name))
-}
-
-/// `failed-TEST.json`, with a number if that file exists. It may hold the only run that showed a rare failure.
-fn unused_path_for_failure(test: &str) -> PathBuf {
-    let mut path = PathBuf::from(format!("failed-{test}.json"));
-    let mut number = 1;
-    while path.exists() {
-        number += 1;
-        path = PathBuf::from(format!("failed-{test}-{number}.json"));
-    }
-    path
 }
 
 /// A compiled solution of MIT's course.
