@@ -29,15 +29,14 @@ impl JudgedHistory {
     ///
     /// # Errors
     ///
-    /// If the text is no history, has an operation that the model lacks, or has a violation only through a request
-    /// whose argument was ignored.
+    /// If the text is no history, has an operation that the model lacks, or if the verdict depends on a guess.
     #[wasm_bindgen(constructor)]
     pub fn new(name: &str, text: String, model: Option<String>, effort: u32) -> Result<JudgedHistory, JsError> {
         let file = HistoryFile::parse(name, text.leak(), model.as_deref()).map_err(refuse)?;
         let steps = STEPS.saturating_mul(effort.into());
         let Checked { verdicts, doubt } = file.check(steps.into());
         if let Some(doubt) = doubt {
-            return Err(refuse(doubt));
+            return Err(refuse([file.warnings, vec![doubt]].concat().join(".\n")));
         }
         Ok(JudgedHistory { judgement: verdicts.judgement, file, steps, refusal: None })
     }
@@ -142,7 +141,7 @@ impl JudgedHistory {
 
     /// The sentences below the verdict: warnings about the file, assumptions, and what would make the history pass.
     fn notes(&self) -> Vec<String> {
-        let mut notes = self.file.warnings.clone();
+        let mut notes = self.file.guesses();
         let Some(refusal) = &self.refusal else { return notes };
         notes.extend_from_slice(&refusal.notes);
         if let Some(initial) = &refusal.fitting_initial {

@@ -221,6 +221,6 @@ fn a_newer_format_is_refused_before_anything_else() {
     let why = ":1: this history uses format 3, but this version only reads formats up to 2";
     assert!(output.status.code() == Some(2) && stderr(&output).contains(why), "{}", stderr(&output));
     // Other programs may use the name for something else.
-    let foreign = r#"{"client":1,"op":"get","key":"x","call":1,"format":"edn"}"#;
+    let foreign = r#"{"client":1,"op":"get","key":"x","call":1,"return":2,"result":{"ok":false},"format":"edn"}"#;
     assert!(run(&["check", &write("stored-newer", foreign)]).status.success());
 }

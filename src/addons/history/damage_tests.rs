@@ -233,7 +233,7 @@ fn a_damaged_file_has_the_same_verdict_or_a_warning_or_is_refused() {
             let clean = text(&letters(&lines));
             let file = HistoryFile::parse("h", &clean, None).unwrap_or_else(|why| panic!("{why}\n{clean}"));
             let expected = requests.iter().all(|request| request.read != Some(NEVER_WRITTEN));
-            assert_eq!((is_linearizable(&file), &file.warnings[..]), (expected, &[][..]), "{clean}");
+            assert_eq!((is_linearizable(&file), file.guesses()), (expected, vec![]), "{clean}");
             assert_eq!((file.operations.len() + file.failed, file.skipped), (requests.len(), skipped), "{clean}");
             for (kind, damaged) in (0..20).filter_map(|_| damage(format, &lines, &mut draws)) {
                 let ending = match HistoryFile::parse("h", &damaged, None) {

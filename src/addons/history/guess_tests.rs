@@ -9,7 +9,7 @@ use crate::check::linearizability::Judgement;
 const OK: &str = "'ok':true";
 
 fn assert_one_warning(text: &str, expected: &str) {
-    let warnings = parse(text).warnings;
+    let warnings = parse(text).guesses();
     assert!(warnings.len() == 1 && warnings[0].contains(expected), "{warnings:?}\n{text}");
 }
 
@@ -29,9 +29,25 @@ fn failed_write(value: &str) -> String {
 }
 
 #[test]
-fn a_clock_that_wraps_draws_one_warning() {
-    let text = exchange(EDN, "write", "1 :time 9000", "1 :time 9500") + &request(EDN, "read", "1 :time 100");
-    assert_one_warning(&text, "h:3: the `time` starts over");
+fn a_history_is_linearizable_only_if_no_guess_could_hide_a_violation() {
+    let own = |middle| sequence(&[("'op':'write','value':1", OK), middle]);
+    for (text, is_decided) in [
+        (write_and_read(EDN, "0e12", "0e34"), false),
+        (request(EDN, "write", "1") + &request(EDN, "remove", "3"), false),
+        (own(("'op':'write','from':3,'value':2", OK)), false),
+        (own(("'op':'write','value':2", "'ok':true,'value':7")), false),
+        (own(("'op':'delete','value':0", OK)), true),
+        (own(("'op':'read'", "'ok':true,'value':'1'")), true),
+        (request(EDN, "write", "1") + &exchange(EDN, "read", "0", "1"), true),
+    ] {
+        let file = parse(&text);
+        assert_eq!(file.guesses().len(), 1, "{text}");
+        match file.judge(STEPS) {
+            Judgement::Linearizable { .. } => assert!(is_decided, "{text}"),
+            Judgement::Undecided { .. } => assert!(!is_decided, "{text}"),
+            Judgement::NotLinearizable(_) => panic!("{text}"),
+        }
+    }
 }
 
 #[test]
@@ -52,13 +68,16 @@ fn two_spellings_of_a_value_a_key_or_a_client_draw_a_warning() {
         assert_one_warning(&clients, &same("client"));
     }
     // The string makes the reader pass over the file twice.
-    assert_one_warning(&(request(EDN, "write", "\"1\"") + &write_and_read(EDN, "1", "1N")), "h:6: `1N` and");
+    assert_one_warning(&(request(EDN, "write", "\"1\"") + &write_and_read(EDN, "1", "0x1")), "h:6: `0x1` and");
+    for other_type in ["1N", "1.0", "1.0M"] {
+        assert!(parse(&write_and_read(EDN, "1", other_type)).guesses().is_empty(), "{other_type}");
+    }
 }
 
 #[test]
 fn many_guesses_draw_few_warnings() {
-    let round = |n| write_and_read(EDN, &format!("{n}"), &format!("{n}.0")) + &request(EDN, "del", &format!("{n}"));
-    let warnings = parse(&(0..100).map(round).collect::<String>()).warnings;
+    let round = |n| write_and_read(EDN, &format!("{n}"), &format!("{n}.00")) + &request(EDN, "del", &format!("{n}"));
+    let warnings = parse(&(0..100).map(round).collect::<String>()).guesses();
     assert!(warnings.len() == 5 && warnings.concat().contains("97 more"), "{warnings:?}");
 }
 
@@ -143,7 +162,7 @@ fn other_ignored_parts_draw_a_warning_and_keep_the_verdict() {
         refusal(&text);
     }
     for text in [request(EDN, "delete", "[1 nil]"), request(EDN, "delete", "\"\""), exchange(EDN, "get", "\"\"", "1")] {
-        assert!(parse(&text).warnings.is_empty(), "{text}");
+        assert!(parse(&text).guesses().is_empty(), "{text}");
     }
 }
 

@@ -1,11 +1,11 @@
 //! The parts of a request that no model has a use for, such as the 3 in `:remove 3`.
 //!
-//! Each kind draws a warning. Some also put their request in doubt, because they suggest another operation: without
+//! Each kind is reported. Some also put their request in doubt, because they suggest another operation: without
 //! a key, the 3 may be the key or an element of a set. A violation counts only if it remains when the requests
 //! in doubt are treated as unanswered, so that each may have taken effect or not.
 
 use std::borrow::Cow;
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use super::{HistoryFile, Source};
 use crate::check::linearizability::{Action, Judgement, KeyStatus, Limit, Operation, Outcome, Verdicts};
@@ -33,7 +33,7 @@ pub(super) struct Ignored<'a> {
 /// The result of a check.
 pub(crate) struct Checked {
     pub(crate) verdicts: Verdicts,
-    /// The error to report if the history is undecided because its violation needs a request in doubt.
+    /// The error to report if the history is undecided because of a guess, and not because of a limit.
     pub(crate) doubt: Option<String>,
 }
 
@@ -93,20 +93,24 @@ impl HistoryFile<'_> {
         })
     }
 
-    /// One warning for each kind of part in each kind of operation.
-    pub(super) fn ignored_warnings(&self) -> Vec<String> {
-        let mut warned = Vec::new();
-        let mut warnings = Vec::new();
+    /// Adds one warning or remark for each kind of part in each kind of operation.
+    pub(super) fn report_ignored(&mut self) {
+        let is_from_harmless = self.has_from_in_read();
+        let mut reported = Vec::new();
         for (place, source) in self.sources.iter().enumerate() {
             let Some(ignored) = &source.ignored else { continue };
-            let kind = (ignored.part, std::mem::discriminant(&self.operations[place].op));
-            if !warned.contains(&kind) {
-                warned.push(kind);
-                let reading = self.reading(place, ignored);
-                warnings.push(format!("{}:{}: {reading}: omit it if that is right", self.name, ignored.line));
+            // A write that has succeeded although its condition was false would go unnoticed.
+            let may_be_condition = ignored.part == Part::From && !is_from_harmless;
+            let may_hide_violation = ignored.raises_doubt || may_be_condition;
+            let kind = (ignored.part, std::mem::discriminant(&self.operations[place].op), may_hide_violation);
+            if reported.contains(&kind) {
+                continue;
             }
+            reported.push(kind);
+            let text =
+                format!("{}:{}: {}: omit it if that is right", self.name, ignored.line, self.reading(place, ignored));
+            if may_hide_violation { self.warnings.push(text) } else { self.remarks.push(text) }
         }
-        warnings
     }
 
     fn reading(&self, place: usize, ignored: &Ignored<'_>) -> String {
@@ -135,9 +139,23 @@ impl HistoryFile<'_> {
         operations
     }
 
-    /// Judges the history as it was read, and confirms a violation without the requests in doubt.
+    /// The verdict for a history that is linearizable as it was read, but may have been misread.
+    fn withhold_verdict(&self, mut verdicts: Verdicts) -> Checked {
+        let keys: BTreeSet<_> = self.operations.iter().map(|request| &request.key).collect();
+        verdicts.judgement = Judgement::Undecided { key: keys.first().copied().cloned().unwrap_or_else(|| "".into()) };
+        verdicts.keys = keys.into_iter().map(|key| (key.clone(), KeyStatus::Undecided)).collect();
+        let doubt = "undecided: no violation was found, but what is reported above could hide one: correct the file, \
+                     and check it again";
+        Checked { verdicts, doubt: Some(doubt.to_string()) }
+    }
+
+    /// Judges the history as it was read. It confirms a violation without the requests in doubt, and accepts the
+    /// history only if it has no warnings.
     pub(crate) fn check(&self, limit: Limit<'_>) -> Checked {
         let as_read = self.store.judge(&self.operations, self.initial.as_ref(), limit);
+        if matches!(as_read.judgement, Judgement::Linearizable { .. }) && !self.warnings.is_empty() {
+            return self.withhold_verdict(as_read);
+        }
         let Judgement::NotLinearizable(refutation) = &as_read.judgement else {
             return Checked { verdicts: as_read, doubt: None };
         };

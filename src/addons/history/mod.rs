@@ -16,7 +16,8 @@
 //! A misread history gives a wrong verdict, and nothing shows that it is wrong. A request without an answer fits into
 //! any order, so an answer under a misspelt name would make a broken store look linearizable. A timeout that is taken
 //! for a refusal would make a correct one look broken. So the readers accept any spelling whose meaning is certain, and
-//! otherwise name the line and what they expected.
+//! otherwise name the line and what they expected. Where they guess instead, they can still find a violation, but the
+//! verdict is never "linearizable" if the guess could hide one.
 //!
 //! EDN has its own scanner, because the crate clojure-reader refuses a whole file for values such as `12N` or `##NaN`,
 //! which Jepsen prints into errors.
@@ -125,8 +126,10 @@ pub struct HistoryFile<'a> {
     run_hint: Option<RunHint>,
     /// Whether a log has text even after `:read nil`, which shows that such text is no argument.
     has_extra_column: bool,
-    /// Where the file may have been misread, or why its verdict says less than it seems to.
+    /// The guesses that could hide a violation. A file with one is never called linearizable.
     pub(crate) warnings: Vec<String>,
+    /// The guesses that cannot hide one.
+    pub(crate) remarks: Vec<String>,
     /// Whether the user has chosen the model, and not the file.
     is_model_named: bool,
     /// Whether the requests have `"overwrite":true`.
@@ -208,12 +211,19 @@ impl<'a> HistoryFile<'a> {
         let mut file = read.map_err(|why| Refused(prefix::before_maps(name, text).unwrap_or(why)))?;
         file.choose_store(name, model).map_err(Refused)?;
         file.dismiss_doubts();
-        file.warnings.extend(file.ignored_warnings());
+        file.report_ignored();
         if file.operations.iter().all(|request| request.returned.is_none()) {
             let what = if file.failed > 0 { "succeeded" } else { "got a response" };
-            file.warnings.push(format!("{name}: no request {what}, so there is nothing to check"));
+            file.warnings.push(format!(
+                "{name}: no request {what}, so there is nothing to check: record a run in which the store responds"
+            ));
         }
         Ok(file)
+    }
+
+    /// All guesses, the ones that could hide a violation first.
+    pub(crate) fn guesses(&self) -> Vec<String> {
+        [&self.warnings[..], &self.remarks].concat()
     }
 
     /// The name of the model by which the history is judged.
@@ -222,7 +232,8 @@ impl<'a> HistoryFile<'a> {
     }
 
     /// The verdict, without a conflict. `max_steps` limits the search for each key. The history is also undecided if
-    /// its violation needs a request whose argument was ignored, such as `:remove 3`.
+    /// its violation needs a request whose argument was ignored, such as `:remove 3`, or if it has no violation but a
+    /// warning.
     pub fn judge(&self, max_steps: u64) -> Judgement {
         self.check(max_steps.into()).verdicts.judgement
     }
@@ -268,6 +279,7 @@ impl<'a> HistoryFile<'a> {
             run_hint: None,
             has_extra_column: false,
             warnings: Vec::new(),
+            remarks: Vec::new(),
             is_model_named: false,
             says_overwrite: false,
             null_read_line: None,

@@ -159,24 +159,28 @@ impl Reader {
         } else if let Some((line, why)) = self.unknown.hidden_answer() {
             return Err(format!("{name}:{line}: {why}"));
         } else if let Some(clause) = unknown_fields {
-            file.warnings.push(format!("{name}: in some requests without a response, {clause} and ignored"));
+            file.warnings.push(format!(
+                "{name}: in some requests without a response, {clause} and ignored: record any response in `return` \
+                 and `result`, and remove the other fields"
+            ));
         }
 
-        file.warnings.extend(self.interner.warnings(name, file.has_append()));
+        self.interner.report(&mut file);
+        // A rejection allows fewer orders than an unknown outcome, so this guess can only invent a violation.
         if let Some(line) = self.empty_error_line {
-            file.warnings.push(format!(
+            file.remarks.push(format!(
                 "{name}:{line}: `error` is empty, so this failure is treated as a rejection by the store, such as \
                  \"key not found\": name the error, or write `\"error\":\"timeout\"` if the outcome is unknown"
             ));
         }
         if let Some(line) = self.unjudged_line {
             file.warnings.push(format!(
-                "{name}:{line}: the `value` in the result of a write is ignored: only values returned by a get are \
-                 checked"
+                "{name}:{line}: the `value` in the result of a write is ignored, because only values returned by a get \
+                 are checked: remove it"
             ));
         }
 
-        runs::inspect_requests(name, &self.stamps, &mut file);
+        runs::inspect_requests(name, &self.stamps, &mut file)?;
         if let Some(place) = ties::assign_ranks(self.stamps, &mut file) {
             file.warnings.push(format!(
                 "{name}:{}: this request and others start at the same time as their client's previous response, so \

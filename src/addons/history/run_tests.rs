@@ -78,32 +78,37 @@ fn an_index_that_starts_again_or_a_list_with_new_times_separates_runs() {
 }
 
 #[test]
-fn a_time_that_starts_again_only_draws_a_warning() {
+fn a_time_that_starts_again_separates_runs() {
     for text in [
         edn("time", [10, 20, 30, 40]).repeat(3),
         edn("time", [1_000, 1_001, 1_002, 1_003]).repeat(2),
         edn("time", [10, 20, 300, 400]) + &edn("time", [25, 35, 290, 500]),
     ] {
         for text in [as_json(&text), text] {
-            assert!(parse(&text).warnings.concat().starts_with("h:5: the `time` starts over"), "{text}");
+            assert_second_run_in_line(&text, 5);
         }
     }
 }
 
 #[test]
-fn a_likely_second_run_draws_a_warning() {
+fn a_likely_second_run_is_rejected() {
     let lists = format!("[{}]", edn("line", [0; 4])).repeat(2);
-    let other_keys = "0 :invoke :write [1 1]\n0 :ok :write [1 1]\njepsen.core Running test\n0 :invoke :read [2 nil]\n";
     for (text, expected) in [
         (as_json(&lists), "h:5: a second list of events begins here"),
         (lists, "h:5: a second list of events begins here"),
-        (other_keys.to_string(), "h:3: the file contains several runs"),
         (own(1, "x", [1, 2, 3, 4]).repeat(2), "h:3: a second run seems to begin"),
         (own(1, "x", [5, 20, 30, 40]) + &own(1, "x", [8, 12, 35, 50]), "a second run seems to begin in line 3"),
     ] {
-        let warnings = parse(&text).warnings.concat();
-        assert!(warnings.contains(expected), "{warnings}\n{text}");
+        let why = HistoryFile::parse("h", &text, None).err().unwrap_or_else(|| panic!("accepted: {text}")).0;
+        assert!(why.contains(expected), "{why}\n{text}");
     }
+}
+
+#[test]
+fn runs_without_a_common_key_get_their_verdict() {
+    let file = parse("0 :invoke :write [1 1]\n0 :ok :write [1 1]\njepsen.core Running test\n0 :invoke :read [2 nil]\n");
+    assert!(file.remarks.concat().starts_with("h:3: the file contains several runs"), "{:?}", file.remarks);
+    assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }));
 }
 
 #[test]

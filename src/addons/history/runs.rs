@@ -13,7 +13,7 @@ use super::ties::Stamp;
 
 pub(super) const ADVICE: &str = "put each run in its own file";
 
-/// A sign of a second run that is too weak for a warning, but may explain a violation.
+/// A sign of a second run that is too weak to reject the file, but may explain a violation.
 pub(super) struct RunHint {
     /// A whole sentence.
     pub(super) sign: String,
@@ -35,21 +35,24 @@ fn run_of(place: usize, starts: &[usize]) -> usize {
     starts.partition_point(|start| *start <= place)
 }
 
-/// Adds a warning or a hint if a file in our format seems to have several runs. It is never refused, because requests
-/// may stand in any order, and a client may have several under way. `stamps` must be in the order of the file.
-pub(super) fn inspect_requests(name: &str, stamps: &[Stamp], file: &mut HistoryFile<'_>) {
+/// Rejects a file in our format that seems to have several runs. Times that start over are not enough for that, because
+/// requests may stand in any order. `stamps` must be in the order of the file.
+pub(super) fn inspect_requests(name: &str, stamps: &[Stamp], file: &mut HistoryFile<'_>) -> Result<(), String> {
     let starts = find_restarts(stamps);
-    let Some(&second) = starts.first() else { return };
+    let Some(&second) = starts.first() else { return Ok(()) };
     if !share_a_key(file, &starts) {
-        return;
+        return Ok(());
     }
     let position = file.position(second);
     let line = file.sources[second].line;
     match client_evidence(stamps, &starts, file) {
-        ClientEvidence::Strong => file.warnings.push(format!(
-            "{name}:{line}: a second run seems to begin in {position}, where the timestamps start over and a client's \
-             requests overlap its earlier ones: the whole file is checked as one history, so {ADVICE}"
-        )),
+        ClientEvidence::Strong => {
+            return Err(format!(
+                "{name}:{line}: a second run seems to begin in {position}, where the timestamps start over and a \
+                 client's requests overlap its earlier ones: {ADVICE}, or sort the requests by `call` if they are from \
+                 one run"
+            ));
+        }
         // A file in no particular order has many restarts.
         ClientEvidence::Weak if starts.len() == 1 => {
             let sign = format!("The timestamps start over in {position}.");
@@ -57,6 +60,7 @@ pub(super) fn inspect_requests(name: &str, stamps: &[Stamp], file: &mut HistoryF
         }
         ClientEvidence::Weak | ClientEvidence::None => {}
     }
+    Ok(())
 }
 
 /// The stamps of each request: its call, and its return if it has one.

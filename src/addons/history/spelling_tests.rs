@@ -109,8 +109,11 @@ pub(super) fn error(text: &str) -> String {
     HistoryFile::parse("h", text, None).err().unwrap_or_else(|| panic!("accepted: {text}")).0
 }
 
+/// The verdict for the history as it is read, which a warning would otherwise withhold.
 pub(super) fn is_linearizable(text: &str) -> bool {
-    matches!(parse(text).judge(STEPS), Judgement::Linearizable { .. })
+    let mut file = parse(text);
+    file.warnings.clear();
+    matches!(file.judge(STEPS), Judgement::Linearizable { .. })
 }
 
 /// Compares each spelling in a table with the first one of every line.
@@ -189,7 +192,7 @@ fn a_refusal_names_two_types_of_one_text() {
 #[test]
 fn what_may_be_compared_wrongly_draws_a_warning() {
     for (written, read, expected) in [
-        ("1", "1.0M", "h:4: `1.0M` and the earlier `1` are read as the same value"),
+        ("1", "1e0", "h:4: `1e0` and the earlier `1` are read as the same value"),
         (r#""\x41""#, r#""A""#, "h:1: cannot decode a string, character, number or instant in this event"),
         (r#""\ud83d""#, "1", "cannot decode"),
         (r#""\u12""#, "1", "cannot decode"),
@@ -200,7 +203,7 @@ fn what_may_be_compared_wrongly_draws_a_warning() {
         let warnings = parse(&write_and_read(EDN, written, read)).warnings.concat();
         assert!(warnings.contains(expected), "{written}: {warnings}");
     }
-    assert!(parse(&write_and_read(EDN, "[1 2M]", "[1 2M]")).warnings.is_empty());
+    assert!(parse(&write_and_read(EDN, "[1 2M]", "[1 2M]")).guesses().is_empty());
 }
 
 #[test]
@@ -312,7 +315,7 @@ fn any_blank_separates_tokens_and_is_content_in_a_string() {
             for text in [instead_of_spaces, around_spaces, around_lines] {
                 let file = parse(&text);
                 assert_eq!(file.operations, parse(&clean).operations, "{text:?}");
-                assert!(file.warnings.is_empty(), "{text:?}");
+                assert!(file.guesses().is_empty(), "{text:?}");
             }
         }
         if blank.is_ascii() {
@@ -336,7 +339,7 @@ fn a_joiner_belongs_to_its_word_and_an_error_shows_it() {
 fn an_empty_error_is_a_refusal_with_a_warning() {
     let failed = |result: &str| format!(r#"{{"client":1,"op":"read","call":1,"return":2,"result":{result}}}"#);
     let bare = failed(r#"{"ok":false}"#);
-    assert!(parse(&bare).warnings.is_empty());
+    assert!(parse(&bare).guesses().is_empty());
     for empty in
         r#""" | null | false | 0 | " " | "\n" | "\u00a0" | "None" | "null" | "nil" | "<nil>" | {} | []"#.split(" | ")
     {
@@ -344,10 +347,10 @@ fn an_empty_error_is_a_refusal_with_a_warning() {
             let text = failed(&pattern.replace('E', empty));
             let file = parse(&text);
             assert_eq!(file.operations, parse(&bare).operations, "{text}");
-            assert!(file.warnings.concat().starts_with("h:1: `error` is empty"), "{text}");
+            assert!(file.remarks.concat().starts_with("h:1: `error` is empty"), "{text}");
         }
         let success = failed(&format!(r#"{{"ok":true,"value":1,"error":{empty}}}"#));
-        assert!(parse(&success).warnings.is_empty(), "{success}");
+        assert!(parse(&success).guesses().is_empty(), "{success}");
     }
 }
 

@@ -44,16 +44,23 @@ impl FirstSpellings {
     }
 }
 
+/// Drivers often return a number in another type than it was written in: `1` comes back as `1N`, `1M` or `1.0`.
+fn without_number_type(form: &str) -> &str {
+    let number = form.trim_end_matches(['N', 'M']);
+    number.strip_suffix(".0").unwrap_or(number)
+}
+
 impl Spellings {
     pub(super) fn add_scalar(&mut self, role: Role, meaning: &str, form: &str) {
-        let Some(earlier) = self.scalars[role as usize].add(meaning, form, |_| true) else { return };
+        let is_clash = |earlier: &str| without_number_type(earlier) != without_number_type(form);
+        let Some(earlier) = self.scalars[role as usize].add(meaning, form, is_clash) else { return };
         let noun = if role == Role::Key { "key" } else { "value" };
-        self.add_clash(form, &earlier, noun, "if they differ, write them as distinct strings");
+        self.add_clash(form, &earlier, noun, "spell them alike, or as distinct strings if they differ");
     }
 
     pub(super) fn add_client(&mut self, meaning: &str, form: &str) {
         let Some(earlier) = self.clients.add(meaning, form, |_| true) else { return };
-        self.add_clash(form, &earlier, "client", "if they differ, give them distinct numbers");
+        self.add_clash(form, &earlier, "client", "spell them alike, or give them distinct numbers if they differ");
     }
 
     /// A workload with both `read` and `load` probably means something else by `load`.
@@ -68,7 +75,7 @@ impl Spellings {
         let typed = typed.trim_start_matches(':');
         let is_clash = |earlier: &str| op_names::alias(earlier) != op_names::alias(typed);
         let Some(earlier) = self.operations.add(meaning, typed, is_clash) else { return };
-        self.add_clash(typed, &earlier, "operation", "use one name if that is right, or else disregard the verdict");
+        self.add_clash(typed, &earlier, "operation", "use one name if that is right");
     }
 
     fn add_clash(&mut self, form: &str, earlier: &str, noun: &str, advice: &str) {

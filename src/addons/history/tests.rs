@@ -58,7 +58,7 @@ fn other_spellings_give_the_requests_of_the_clean_file() {
         with_times("\"2026-01-01 10:00:00.00", "\""),
     ] {
         let file = parse(&text).unwrap_or_else(|why| panic!("{why}\n{text}"));
-        assert_eq!((&file.operations, file.warnings), (&clean, vec![]), "{text}");
+        assert_eq!((&file.operations, file.guesses()), (&clean, vec![]), "{text}");
     }
 }
 
@@ -171,7 +171,7 @@ fn what_is_accepted_but_not_judged_draws_a_warning() {
         ),
         (changed(r#"{"ok":true}"#, r#"{"ok":true,"value":"1"}"#), ""),
     ] {
-        let warnings = parse(&text).expect(&text).warnings.concat();
+        let warnings = parse(&text).expect(&text).guesses().concat();
         assert!(warnings.starts_with(expected) && warnings.is_empty() == expected.is_empty(), "{warnings}");
     }
 }
@@ -200,17 +200,22 @@ fn equal_times_keep_the_order_of_a_client_and_order_no_others() {
         };
         let text: String = requests.iter().map(line).collect();
         let file = parse(&text).expect("a history");
-        (matches!(file.judge(STEPS), Judgement::Linearizable { .. }), !file.warnings.is_empty())
+        let verdict = match file.judge(STEPS) {
+            Judgement::Linearizable { .. } => "linearizable",
+            Judgement::NotLinearizable(_) => "violation",
+            Judgement::Undecided { .. } => "undecided",
+        };
+        (verdict, !file.guesses().is_empty())
     };
-    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (2, -5, 4, 5)]), (false, false));
-    assert_eq!(judged(&[(1, 6, 2, 2), (1, 5, 1, 2), (2, -5, 4, 5)]), (false, false));
-    assert_eq!(judged(&[(1, 5, 1, 2), (3, 6, 2, 3), (2, -5, 4, 5)]), (true, false));
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (2, -5, 4, 5)]), ("violation", false));
+    assert_eq!(judged(&[(1, 6, 2, 2), (1, 5, 1, 2), (2, -5, 4, 5)]), ("violation", false));
+    assert_eq!(judged(&[(1, 5, 1, 2), (3, 6, 2, 3), (2, -5, 4, 5)]), ("linearizable", false));
     // Another client's request at that time overlaps both.
-    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (3, 7, 0, 2), (2, -7, 4, 5)]), (true, false));
-    assert_eq!(judged(&[(1, -7, 1, 2), (1, 6, 2, 3), (3, 7, 2, 4)]), (true, false));
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (3, 7, 0, 2), (2, -7, 4, 5)]), ("linearizable", false));
+    assert_eq!(judged(&[(1, -7, 1, 2), (1, 6, 2, 3), (3, 7, 2, 4)]), ("linearizable", false));
     // This client does not wait for its answers.
-    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (1, -5, 4, 7), (1, -5, 5, 6)]), (true, false));
-    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (3, 7, 1, 2), (3, 8, 2, 3), (2, -5, 4, 5)]), (true, true));
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (1, -5, 4, 7), (1, -5, 5, 6)]), ("linearizable", false));
+    assert_eq!(judged(&[(1, 5, 1, 2), (1, 6, 2, 3), (3, 7, 1, 2), (3, 8, 2, 3), (2, -5, 4, 5)]), ("undecided", true));
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::fmt;
 
+use super::HistoryFile;
 use super::json::Json;
 use super::scalar::{Kind, Role, Scalar};
 use super::spellings::Spellings;
@@ -136,24 +137,27 @@ impl Interner {
         }
     }
 
-    /// The warnings about everything that the file `name` spells differently, but that is read as equal.
-    pub(super) fn warnings(&self, name: &str, has_append: bool) -> Vec<String> {
-        let mut warnings = Vec::new();
+    /// Reports everything that the file spells differently, but that is read as equal.
+    pub(super) fn report(&self, file: &mut HistoryFile<'_>) {
+        let name = &file.name;
+        // Many clients write a number and read it back as a string.
         if !self.keeps_apart
             && let Some(both) = &self.ambiguous
         {
-            warnings.push(format!("{name}:{}: the file contains both {both}, which are treated as equal", both.line));
+            file.remarks
+                .push(format!("{name}:{}: the file contains both {both}, which are treated as equal", both.line));
         }
-        warnings.extend(self.spellings.warnings(name));
-        if has_append && let Some(Rewritten { line, form, text }) = &self.first_rewritten {
-            warnings.push(format!(
+        file.warnings.extend(self.spellings.warnings(name));
+        if file.has_append()
+            && let Some(Rewritten { line, form, text }) = &self.first_rewritten
+        {
+            file.warnings.push(format!(
                 "{name}:{line}: `{}` is read as the text `{}`, which matters because appends join texts: write it as \
                  a string to keep its spelling",
                 excerpt(form),
                 excerpt(text)
             ));
         }
-        warnings
     }
 
     /// Whether the file has had this text so far, other than only as a string.

@@ -170,6 +170,13 @@ fn json_has_the_warnings_and_a_violation_in_doubt_is_an_error() {
     assert!(errors.contains(warning) && errors.contains("history.jsonl:2: cannot decide"), "{errors}");
 }
 
+#[test]
+fn a_history_with_a_warning_is_undecided_in_the_json_and_the_exit_code() {
+    let (status, json, errors) = check_json("check_unanswered", &sequential_history(&[("put 1", "")]), &[]);
+    assert_eq!((status, &json["verdict"], &json["keys"]), (2, &json!("undecided"), &json!({ "x": "undecided" })));
+    assert!(errors.contains("no request got a response") && errors.contains("undecided: "), "{errors}");
+}
+
 /// A key that no search decides: 24 appends overlap, and only a whole order of them shows that a get has found too much.
 fn hard_key(key: &str) -> String {
     let line = |fields: String| format!("{{\"client\":1,\"key\":\"{key}\",{fields}}}\n");

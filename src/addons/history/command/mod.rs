@@ -41,7 +41,7 @@ Examples:
 Exit codes:
   0  linearizable
   1  not linearizable
-  2  invalid or ambiguous input, or undecided because the search ran out of steps, time or memory";
+  2  invalid input, or undecided because the file is ambiguous or the search reached a limit";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -112,7 +112,7 @@ impl Check {
         if let Some(initial) = &self.initial {
             file.set_initial(initial);
         }
-        file.warnings.iter().for_each(|warning| output::report(in_one_line(warning)));
+        file.guesses().iter().for_each(|warning| output::report(in_one_line(warning)));
         let budget = Budget::new(started, time_limit);
         let limit = Limit { steps: self.steps, used_up: &|| budget.used_up() };
         let Checked { verdicts, doubt } = file.check(limit);
@@ -221,7 +221,7 @@ fn to_json(file: &HistoryFile<'_>, verdicts: &Verdicts, limit: Limit<'_>) -> Val
     object["requests"] = file.operations.len().into();
     object["failed"] = file.failed.into();
     object["skipped"] = json!(file.skipped);
-    object["warnings"] = json!(file.warnings);
+    object["warnings"] = json!(file.guesses());
     object["model"] = file.model().into();
     object["format"] = json!(file.format);
     object

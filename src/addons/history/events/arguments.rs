@@ -116,7 +116,7 @@ impl Arguments {
             Kind::Unreadable => {
                 self.warning = Some(
                     "cannot decode a string, character, number or instant in this event, so it only matches values \
-                     that are spelled the same way",
+                     that are spelled the same way: write it as a plain string or number",
                 );
             }
             Kind::Number => self.check_number(&scalar, role)?,

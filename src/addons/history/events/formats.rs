@@ -100,7 +100,7 @@ impl<'a> Reader<'a> {
         if is_key_misspelled && self.has_keys == Some(false) {
             self.warn(
                 "ignoring a field that looks like a misspelling of `key`, so all requests are checked as a single \
-                 register",
+                 register: rename it to `key`, or remove it",
             );
         }
         Ok(())
@@ -177,7 +177,9 @@ impl<'a> Reader<'a> {
         let ends_file = after_value.is_empty();
         let is_value_complete = value == "nil" || value.ends_with([']', '"']);
         if ends_file && (kind == ":fail" || !is_value_complete) {
-            self.warn("the last line does not end with a newline, so it may be truncated");
+            self.warn(
+                "the last line does not end with a newline, so it may be truncated: add one if the line is whole",
+            );
         }
         // Jepsen logs an error after the value; its first tests logged it instead of the value.
         let is_value_an_error = value.starts_with([':', '"']) && matches!(kind, ":fail" | ":info");

@@ -69,7 +69,7 @@ impl Reader<'_> {
         Some(format!("{name}:{line}: the file contains several runs (the second begins here, where {sign}): {ADVICE}"))
     }
 
-    /// Refuses a file with several runs, unless each has its own keys or the clock is the only sign.
+    /// Rejects a file that may have several runs, unless each has its own keys.
     pub(super) fn check_runs(&mut self) -> Result<(), String> {
         let name = &self.file.name;
         if let Some(sentence) = self.several_runs() {
@@ -81,33 +81,26 @@ impl Reader<'_> {
                 return Err(sentence);
             }
             if shares_key {
-                self.file.warnings.push(format!(
-                    "{name}:{}: the `time` starts over here, which is read as a clock that wrapped or was reset, so \
-                     the events are checked as one run in the order of the file: if a second run begins here, {ADVICE}",
-                    self.later_runs[0].line
-                ));
-                // That explains the order of the times, and sorting by them would garble the history.
-                return Ok(());
+                return Err(format!("{sentence}, or remove the `time` fields if the clock was reset within one run"));
             }
             if has_markers {
-                self.file.warnings.push(sentence);
+                self.file.remarks.push(sentence);
             }
-        }
-        if let Some(line) = self.misordered_line {
-            self.file.warnings.push(format!(
-                "{name}:{line}: according to its `time`, this request ended before an earlier one began, but the \
-                 checker uses the order in the file: unless the clock went back, sort the events by time, or split the \
-                 file if it contains several runs"
-            ));
         }
         // An `index` that never runs backwards shows that the lists are parts of one history.
         if let Some(line) = self.second_list_line
             && self.order.last_index.is_none()
         {
+            return Err(format!(
+                "{name}:{line}: a second list of events begins here, so the file may contain several runs: {ADVICE}, \
+                 or join the lists if they are from one run"
+            ));
+        }
+        if let Some(line) = self.misordered_line {
             self.file.warnings.push(format!(
-                "{}:{line}: a second list of events begins here and is checked as a continuation of the first: if the \
-                 file contains several runs, {ADVICE}",
-                self.file.name
+                "{name}:{line}: according to its `time`, this request ended before an earlier one began, but the \
+                 checker uses the order in the file: sort the events by time, split the file if it contains several \
+                 runs, or remove the `time` fields if the clock went back"
             ));
         }
         Ok(())

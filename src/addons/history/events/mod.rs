@@ -363,7 +363,7 @@ impl<'a> Reader<'a> {
         if abandoned.is_some() {
             self.warn(
                 "this process starts a new request before its previous one has completed, so the previous one counts \
-                 as unanswered",
+                 as unanswered: add its completion, of the type `info` if its outcome is unknown",
             );
         }
         Ok(())
@@ -439,7 +439,8 @@ impl<'a> Reader<'a> {
             ));
         }
         self.warn(
-            "the key or value in this completion differs from its invocation, and only the invocation's is checked",
+            "the key or value in this completion differs from its invocation, and only the invocation's is checked: \
+             make them agree",
         );
         Ok(())
     }
@@ -472,7 +473,7 @@ impl<'a> Reader<'a> {
             ));
         }
         let interner = self.arguments.interner;
-        file.warnings.extend(interner.warnings(&file.name, file.has_append()));
+        interner.report(&mut file);
         if interner.keeps_apart {
             file.kept_apart = interner.ambiguous;
         }

@@ -88,7 +88,7 @@ fn every_way_to_write_events_gives_the_same_requests() {
             (format, "register", REQUESTS, 1),
             "{text}"
         );
-        assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }) && file.warnings.is_empty(), "{text}");
+        assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }) && file.guesses().is_empty(), "{text}");
         let wrong = text.replace("[1,2]", "[1,5]");
         assert!(matches!(parse(&wrong).judge(STEPS), Judgement::NotLinearizable(_)), "{wrong}");
     }
@@ -160,7 +160,7 @@ fn requests_have_the_lines_of_both_events() {
 }
 
 #[test]
-fn a_verdict_that_says_little_comes_with_a_warning() {
+fn a_verdict_that_would_say_little_is_withheld() {
     for (events, expected) in [
         ("0 invoke write 1\n0 fail write 1", "h: no request succeeded"),
         (":nemesis info start nil", "h: no request got a response"),
@@ -176,7 +176,7 @@ fn a_verdict_that_says_little_comes_with_a_warning() {
         let text = written(events, EDN);
         let file = parse(&text);
         assert!(file.warnings.concat().contains(expected), "{:?}", file.warnings);
-        assert!(matches!(file.judge(STEPS), Judgement::Linearizable { .. }));
+        assert!(matches!(file.judge(STEPS), Judgement::Undecided { .. }));
     }
 }
 

@@ -126,14 +126,15 @@ test('a note names the model that fits', () => {
   assert.equal(fits, 'register');
 });
 
-test('a guess is among the notes, and a violation that rests on it is an error', () => {
+test('a harmless guess is among the notes, and a verdict that rests on a guess is an error', () => {
+  const [{ verdict, notes }] = open(inSequence([['delete', 'x', 0]]), 'kv');
+  assert.equal(verdict, 'linearizable');
+  assert.match(notes.join(), /^h\.jsonl:1: the value `0` is ignored/);
   const requests = [
     ['put', undefined, 1],
     ['remove', undefined, 3],
   ];
-  const [{ verdict, notes }] = open(inSequence(requests));
-  assert.equal(verdict, 'linearizable');
-  assert.match(notes.join(), /^h\.jsonl:2: the value `3` is ignored/);
+  assert.throws(() => open(inSequence(requests)), /h\.jsonl:2: the value `3` is ignored.*\nundecided: /);
   assert.throws(() => open(inSequence([...requests, ['get', undefined, 1]])), /h\.jsonl:2: cannot decide/);
 });
 
