@@ -45,11 +45,11 @@ fn no_output_replaces_a_source_file() {
 #[test]
 fn a_harmless_design_is_never_accused() {
     let designs: [(&str, &[&str], i32, &str); 9] = [
-        ("one_append_at_a_time", &["--only", "falling-leader"], 0, "falling-leader"),
+        ("one_append_at_a_time", &["--only", "calm", "--only", "falling-leader"], 0, "falling-leader"),
         ("cond_install_snapshot", &["--only", "snapshot-late", "--only", "snapshot-restart"], 0, "3 tests passed"),
         ("roll_back_to_base", &["--only", "snapshot-late", "--only", "snapshot-prefix"], 0, "3 tests passed"),
         ("one_call_at_a_time", &["--only", "snapshot-late", "--only", "snapshot-prefix"], 0, "1 not judged"),
-        ("empty_snapshot", &["--only", "snapshot-install"], 0, "Snapshot saves nothing in the Persister"),
+        ("empty_snapshot", &["--only", "snapshot-install"], 2, "Snapshot saves nothing in the Persister"),
         ("empty_heartbeats", &["--only", "stale-commit"], 0, "2 tests passed"),
         ("ask_for_own_vote", &["--only", "two-candidates", "--repeat", "1"], 0, "2 tests passed"),
         ("panic_in_make", &[], 2, "panic: a file is missing"),

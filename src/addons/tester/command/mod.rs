@@ -262,6 +262,7 @@ impl Test {
             setup,
             ignored_by_user: self.ignored_rules(),
             left_out: self.left_out(),
+            only: self.only.clone(),
             unused_fields,
             keeps_going: self.keep_going,
             interruption: stop::interruption(),

@@ -19,6 +19,8 @@ pub(super) struct Report {
     pub(super) ignored_by_user: BTreeSet<Rule>,
     /// The tests that the user has left out, in words.
     pub(super) left_out: Vec<String>,
+    /// The tests that the user has named with `--only`.
+    pub(super) only: Vec<String>,
     /// The `--field` options that matched nothing in the calm test.
     pub(super) unused_fields: Vec<String>,
     pub(super) keeps_going: bool,
@@ -107,11 +109,17 @@ impl Report {
         let is_clean = |result: &TestResult| matches!(result.verdict, TestVerdict::Passed | TestVerdict::NotJudged(_));
         if self.results.iter().any(|result| result.verdict == TestVerdict::Failed) {
             OverallVerdict::Failed
-        } else if self.results.iter().all(is_clean) && self.setup.gaps.is_empty() {
+        } else if self.results.iter().all(is_clean) && self.setup.gaps.is_empty() && !self.misses_all_named_tests() {
             OverallVerdict::Passed
         } else {
             OverallVerdict::Inconclusive
         }
+    }
+
+    /// Whether none of the tests that `--only` names applies to the program, so that only `calm` could pass.
+    pub(super) fn misses_all_named_tests(&self) -> bool {
+        let mut named = self.results.iter().filter(|result| self.only.iter().any(|name| name == result.case.name));
+        !self.only.is_empty() && named.all(|result| matches!(result.verdict, TestVerdict::NotJudged(_)))
     }
 
     /// Why the program cannot be tested, if a test has found that.

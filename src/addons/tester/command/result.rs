@@ -21,7 +21,7 @@ pub(super) enum TestVerdict {
     TimedOut,
     /// The program cannot be tested; the text says why.
     Unusable(String),
-    /// It doesn't apply to this program; the text says why. By itself, that leaves the exit status unchanged.
+    /// It doesn't apply to this program; the text says why. The other tests decide the exit status.
     NotJudged(String),
     /// It was canceled before its end, or never started.
     NotRun,

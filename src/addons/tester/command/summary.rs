@@ -22,6 +22,9 @@ impl Report {
         }
         lines.extend(self.notes());
         lines.extend(self.how_to_go_on());
+        if self.misses_all_named_tests() {
+            lines.push("None of the tests that `--only` names could be judged, so choose others.".to_string());
+        }
         let verdict = match (self.verdict(), self.interruption) {
             (OverallVerdict::Passed, _) => "No rule was broken".to_string(),
             (OverallVerdict::Failed, None) => "A rule is broken".to_string(),
