@@ -13,7 +13,7 @@ function childSeconds() {
 /**
  * @param {string} program
  * @param {string[]} args
- * @param {number} expected exit status
+ * @param {number | number[]} expected exit status, or all acceptable ones
  * @param {{ stdout?: 'ignore' | 'pipe', interval?: number }} options `pipe` returns the output. The memory is read at
  *   each `interval` of milliseconds, which takes a little processor time from the program.
  * @returns {Promise<{ seconds: number, processorSeconds: number, megabytes: number, output: string }>} `megabytes` is
@@ -36,7 +36,8 @@ export function measure(program, args, expected, { stdout = 'ignore', interval =
   return new Promise((done, fail) => {
     child.on('close', (status) => {
       const seconds = (performance.now() - start) / 1000;
-      if (status === expected) done({ seconds, processorSeconds: childSeconds() - before, megabytes, output });
+      const isExpected = [expected].flat().some((one) => one === status);
+      if (isExpected) done({ seconds, processorSeconds: childSeconds() - before, megabytes, output });
       else fail(new Error(`${args.join(' ')} ended with status ${status}, expected ${expected}`));
     });
   });

@@ -24,7 +24,9 @@ const SWARM = `swarm --seeds 1..${IS_SMOKE ? 4 : 301}`;
  * @param {string} command
  */
 async function run(program, command) {
-  const costs = await measure(program, [...command.split(' '), '--json'], 0, { stdout: 'pipe', interval: 50 });
+  // The large search stops at --max-states, for which releases up to 0.1.7 exit with 0.
+  const statuses = command.startsWith(LARGE) ? [0, 2] : [0];
+  const costs = await measure(program, [...command.split(' '), '--json'], statuses, { stdout: 'pipe', interval: 50 });
   const result = JSON.parse(costs.output);
   // Newer builds report their exact peak; older ones report less.
   return { ...costs, result, megabytes: Math.max(costs.megabytes * 2 ** 20, result.bytes ?? 0) / 1e6 };

@@ -28,11 +28,10 @@
 //! scenario that shows the failure, and the commands that replay it. The scenario is also written to
 //! `target/failures/`, with the name of the test.
 //!
-//! A check that gives up does not fail the test, but writes a warning to standard error, even if the test passes. All
-//! other [gaps](Gap) are in the output of the test, which `--nocapture` shows.
+//! A check that gives up fails the test, because the test would otherwise pass unchecked. All other [gaps](Gap) are in
+//! the output of the test, which `--nocapture` shows.
 
 use std::fmt::Display;
-use std::io::Write;
 use std::marker::PhantomData;
 use std::ops::Range;
 
@@ -208,7 +207,9 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
             let scenario = failed.failing_run().and_then(shrink).unwrap_or_else(|| failed.scenario(FAULTS));
             fail(&format!("seed {seed}: {}\n{SHRUNK}", failed.failure), &scenario);
         }
-        gaps.iter().for_each(|counted| report(&counted.gap, counted));
+        for counted in &gaps {
+            report(&counted.gap, counted);
+        }
     }
 
     /// Tries every order of events from this moment on, within these bounds: messages arrive in any order, timers run
@@ -231,7 +232,9 @@ impl<P: Explorable<Config: FromSizes>> Harness<P> {
             fail(&format!("{} is broken: {}", found.invariant, found.text), &scenario);
         }
         assert!(explorer.status() != Status::Full, "too many states to explore (more than {most}): use tighter bounds");
-        explorer.gaps().iter().filter(|gap| !self.reported.contains(gap)).for_each(|gap| report(gap, &gap.text));
+        for gap in explorer.gaps().iter().filter(|gap| !self.reported.contains(gap)) {
+            report(gap, &gap.text);
+        }
         explorer.progress().states
     }
 
@@ -301,14 +304,13 @@ impl<P: Explorable<Config: FromSizes> + HasMember> Harness<P> {
     }
 }
 
-/// Says that something was not checked.
+/// Says that something was not checked, and fails the test if that is because a check has given up.
+#[track_caller]
 fn report(gap: &Gap, text: &dyn Display) {
-    if gap.cause == Gap::TOO_MANY_STATES {
-        // Unlike `eprintln!`, this is not hidden when the test passes.
-        let _ = writeln!(std::io::stderr(), "warning: {}: {text}", std::thread::current().name().unwrap_or("test"));
-    } else {
-        eprintln!("{text}");
+    if let Some(why) = Gap::why_inconclusive([gap]) {
+        panic!("{text}\nThe test is inconclusive, because {why}.");
     }
+    eprintln!("{text}");
 }
 
 /// Like `unwrap`, with the sentence of the error and the line of the test.

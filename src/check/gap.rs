@@ -28,6 +28,16 @@ impl Gap {
     pub(crate) const BROKEN: &str = "broken";
 }
 
+impl Gap {
+    /// Why a run or search with these gaps has no verdict, if a check has given up in it. Every other gap is about
+    /// something that the protocol does not promise, or that the user has not asked for.
+    #[cfg(all(feature = "all-protocols", not(target_arch = "wasm32")))]
+    pub(crate) fn why_inconclusive<'a>(gaps: impl IntoIterator<Item = &'a Gap>) -> Option<&'static str> {
+        let why = "too many requests for one key overlapped to check linearizability: use fewer clients";
+        gaps.into_iter().any(|gap| gap.cause == Gap::TOO_MANY_STATES).then_some(why)
+    }
+}
+
 /// A set of gaps, sorted by their texts: the order must not depend on which thread of a search met one first.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Gaps(pub(crate) Vec<Gap>);

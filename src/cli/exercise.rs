@@ -79,7 +79,7 @@ pub(crate) struct ExerciseCommand {
     count: usize,
     /// Verify COUNT exercises per kind and level with a second solver
     #[arg(long, value_name = "COUNT", conflicts_with_all = ["level", "seed", "answer", "json"])]
-    #[arg(value_parser = clap::value_parser!(u32).range(..=MAX_CHECKED))]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=MAX_CHECKED))]
     check: Option<u32>,
 }
 

@@ -39,9 +39,9 @@ A schedule is one possible order of events, such as message deliveries and timeo
 number of schedules grows quickly, so start with small bounds.
 
 Exit codes:
-  0    no violation was found within the bounds and --max-states
+  0    all states within the bounds were checked, and none violates an invariant
   1    an invariant was violated
-  2    invalid input
+  2    invalid input, or an inconclusive search, such as one that reached --max-states
   3    stopped at the memory limit
   130  interrupted by Ctrl-C";
 
@@ -166,15 +166,16 @@ impl Explore {
         let scenario = found.as_ref().map(|found| counterexample_scenario(&cluster, found, &title)).transpose()?;
         let scenario = scenario.as_ref().map(Scenario::to_string);
         let written = scenario.as_ref().and_then(|text| write_finding(out, text));
-        let report = Report { explorer: &*explorer, stopper: &stopper, time, found, scenario, only: &self.invariant };
+        let may_miss_states = search == Search::Depth && bounds.depth < u16::MAX;
+        let only = &self.invariant;
+        let report = Report { explorer: &*explorer, stopper: &stopper, time, found, scenario, only, may_miss_states };
         if self.json {
             println!("{}", report.json());
         } else {
-            let may_miss_states = search == Search::Depth && bounds.depth < u16::MAX;
-            report.print(may_miss_states);
+            report.print();
             print!("{}", written.unwrap_or_default());
         }
-        Ok(if report.found.is_some() { ExitCode::from(1) } else { stopper.exit_code() })
+        Ok(report.exit_code())
     }
 
     /// The cluster at the moment at which the search starts, and the title of its scenario.
@@ -275,10 +276,44 @@ struct Report<'a> {
     scenario: Option<String>,
     /// The guarantees that the user has chosen; empty for all.
     only: &'a [String],
+    /// A depth-first search may first reach a state by a long schedule, and then cut off what follows it.
+    may_miss_states: bool,
 }
 
 impl Report<'_> {
-    fn print(&self, may_miss_states: bool) {
+    /// Why the search has shown neither a violation nor that there is none within the bounds, in sentences.
+    fn why_inconclusive(&self) -> Option<String> {
+        if self.found.is_some() {
+            return None;
+        }
+        if let Some(stop) = self.stopper.stopped() {
+            return Some(format!("{stop}. No guarantee is broken so far, but not all states were searched."));
+        }
+        let why = if self.explorer.status() == Status::Full {
+            "it stopped early at --max-states: use tighter bounds or more --max-states"
+        } else if self.explorer.progress().moves == 0 {
+            "the bounds allow no move: raise --terms, --log or --depth"
+        } else if self.may_miss_states {
+            "--search depth with --depth can miss states: use --search breadth"
+        } else {
+            Gap::why_inconclusive(&self.explorer.gaps())?
+        };
+        Some(format!("The search is inconclusive, because {why}."))
+    }
+
+    fn exit_code(&self) -> ExitCode {
+        if self.found.is_some() {
+            ExitCode::from(1)
+        } else if self.stopper.stopped().is_some() {
+            self.stopper.exit_code()
+        } else if self.why_inconclusive().is_some() {
+            ExitCode::from(2)
+        } else {
+            ExitCode::SUCCESS
+        }
+    }
+
+    fn print(&self) {
         let ExploreProgress { states, moves, depth, .. } = self.explorer.progress();
         let rate = u128::from(states) * 1_000_000 / self.time.as_micros().max(1);
         let seconds = self.time.as_secs_f64();
@@ -299,17 +334,8 @@ impl Report<'_> {
         {
             println!("\n{} is broken after {} moves: {}", found.invariant, found.moves, found.text);
             println!("  {} ({})\n\n{scenario}", found.sentence, found.section);
-        } else if let Some(stop) = self.stopper.stopped() {
-            println!("{stop}. No guarantee is broken so far, but not all states were searched.");
-        } else if self.explorer.status() == Status::Full {
-            println!(
-                "Stopped early at --max-states. No guarantee is broken so far. There are more states: use tighter \
-                 bounds or more --max-states."
-            );
-        } else if moves == 0 {
-            println!("Nothing was searched, because the bounds allow no move: raise --terms, --log or --depth.");
-        } else if may_miss_states {
-            println!("No guarantee is broken, but --search depth with --depth can miss states.");
+        } else if let Some(why) = self.why_inconclusive() {
+            println!("{why}");
         } else {
             println!("No guarantee is broken: all states within the bounds were searched.");
         }
@@ -321,12 +347,13 @@ impl Report<'_> {
         let stop = self.stopper.stopped();
         let stopped_early = stop.map(Stop::name).or((status == Status::Full).then_some("max-states"));
         // Programs know `full` as the status of a search that is not complete.
-        let status = if stop.is_some() { Status::Full } else { status };
+        let inconclusive = self.why_inconclusive();
+        let status = if stop.is_some() || inconclusive.is_some() { Status::Full } else { status };
         let gaps = self.explorer.gaps();
         let unchecked = gaps.iter().filter(|gap| gap.invariant == LINEARIZABILITY).map(gap_text);
         let unchecked = unchecked.reduce(|all, sentence| format!("{all} {sentence}"));
         json!({
-            "status": status.name(), "stopped_early": stopped_early,
+            "status": status.name(), "stopped_early": stopped_early, "inconclusive": inconclusive,
             "states": states, "moves": moves, "depth": depth, "waiting": waiting,
             "bytes": memory::peak(), "max_bytes": self.stopper.max_bytes, "seconds": self.time.as_secs_f64(),
             "unchecked": unchecked, "gaps": gaps, "found": self.found, "scenario": self.scenario,

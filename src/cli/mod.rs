@@ -31,6 +31,7 @@ mod why;
 mod why_history;
 
 use std::ffi::OsString;
+use std::fmt::Display;
 use std::process::ExitCode;
 use std::str::FromStr;
 
@@ -59,7 +60,7 @@ Examples:
 For more about a command, run `raft-playground COMMAND --help`.
 
 Exit codes:
-  0    success
+  0    success: everything was checked, and nothing failed
   1    a check failed, such as an invariant, an expectation or a test
   2    invalid input, an inconclusive result, an exceeded limit or another error
   3    a search stopped at the memory limit
@@ -183,6 +184,11 @@ fn read_time<T: FromStr<Err = String>>(flag: &str, typed: &str) -> Result<T, Ref
         warn(format_args!("{flag} {typed}: {why}"));
     }
     Ok(time)
+}
+
+/// The error of a command that has found no failure, but has not checked all that it was asked to.
+fn inconclusive(why: impl Display) -> Refused {
+    Refused(format!("the result is inconclusive, because {why}"))
 }
 
 fn set_color(choice: ColorChoice) {

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use crate::check::Gap;
 use crate::playground::Playground;
 use crate::playground::view::ViolationCard;
 use crate::scenario::{self, Failure, Scenario};
@@ -14,9 +15,9 @@ use crate::addons::history::command::history_text;
 use crate::cli::event_printer::{EventPrinter, PrintOptions, SayLine};
 use crate::cli::tla::Tla;
 use crate::cli::trace::Trace;
-use crate::cli::{metrics, read_time, summary};
+use crate::cli::{inconclusive, metrics, read_time, summary};
 use crate::host::output::{self, OutputFile, Outputs, quoted, quoted_path};
-use crate::host::scenario_file::{failed_line, parse_file, read_scenario, read_text, replay};
+use crate::host::scenario_file::{failed_line, line_number, parse_file, read_scenario, read_text, replay};
 use crate::host::{limits, program};
 
 /// The most that a trace may have. One second of a busy cluster adds half a megabyte.
@@ -33,7 +34,8 @@ Use `-` as OUT to write to stdout. The events are then printed to stderr.
 Exit codes:
   0  success
   1  an invariant was violated unexpectedly, or a script line such as `expect` failed
-  2  the input is invalid, the run is too long, or an output file cannot be written";
+  2  the input is invalid, an expectation cannot fail, the run is too long, a check gave up,
+     or an output file cannot be written";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -100,7 +102,7 @@ impl Run {
         // The texts of `expect refused` go through a channel, so that the printer can put them in order with the rest.
         let (sender, refusals) = std::sync::mpsc::channel();
         run.on_refusal = Some(Box::new(move |_, text| drop(sender.send(text))));
-        // The outer error means that a limit stopped the run, and the inner one that the run failed.
+        // The outer error means that the run has no verdict, and the inner one that the run failed.
         let mut result = limits::play(&mut run, |cluster| {
             printer.print_lines(cluster, &scenario.script, &refusals);
             printer.print_events(cluster);
@@ -118,6 +120,11 @@ impl Run {
             result = Ok(Err(missing.failure));
         }
         let cluster = run.into_cluster();
+        if matches!(result, Ok(Ok(())))
+            && let Some(why) = self.why_inconclusive(&scenario, &cluster)
+        {
+            result = Err(inconclusive(why));
+        }
         // The script may have lines after its last step.
         printer.print_lines(&cluster, &scenario.script, &refusals);
         let failure_text = match &result {
@@ -163,6 +170,17 @@ impl Run {
             scenario.length = Some((Time::START + read_time::<Span>("--for", span)?).into());
         }
         Ok(scenario)
+    }
+
+    /// Why a run in which nothing has failed is still no pass.
+    fn why_inconclusive(&self, scenario: &Scenario, cluster: &Playground) -> Option<String> {
+        if let Some((index, why)) = scenario::first_vacuous_line(scenario) {
+            let line = scenario.script[index].to_string();
+            let place = line_number(&self.file, scenario, index).map(|number| format!(" at {}:{number}", self.file));
+            return Some(format!("`{line}`{} cannot fail ({why}): correct or remove it", place.unwrap_or_default()));
+        }
+        let why = Gap::why_inconclusive(cluster.gaps())?;
+        Some(format!("{why}, or write the history with `--history OUT` and run `{} check OUT`", program()))
     }
 
     fn print_end(&self, cluster: &Playground, failure: Option<String>, scenes: &[SayLine]) {

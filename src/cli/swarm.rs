@@ -20,7 +20,7 @@ use serde_json::json;
 
 use crate::cli::explore::nothing_to_check;
 use crate::cli::shrink::{check_length, shrink_with_progress};
-use crate::cli::{SettingArgs, bugs, read_time};
+use crate::cli::{SettingArgs, bugs, inconclusive, read_time};
 use crate::host::output::{self, Outputs};
 use crate::host::stop::{Stop, StopArgs, Stopper};
 use crate::host::{cores, memory, program};
@@ -48,7 +48,7 @@ If --bug names a safety bug, only the invariant that it violates is checked by d
 Exit codes:
   0    no violation was found
   1    an invariant was violated
-  2    invalid input
+  2    invalid input, or an inconclusive result because a check gave up
   3    stopped at the memory limit
   130  interrupted by Ctrl-C";
 
@@ -136,7 +136,13 @@ impl Swarm {
         }
         let summary = self.run_seeds(&config, seeds, threads, &stopper)?;
         self.print_summary(&config, &summary, seeds.count, stopper.stopped());
-        Ok(if summary.failed > 0 { ExitCode::from(1) } else { stopper.exit_code() })
+        if summary.failed > 0 {
+            return Ok(ExitCode::from(1));
+        }
+        match summary.why_inconclusive() {
+            Some(why) if stopper.stopped().is_none() => Err(inconclusive(why)),
+            _ => Ok(stopper.exit_code()),
+        }
     }
 
     /// Runs the seeds on all cores, and reports each failure when all seeds before it have ended. So the output does
@@ -288,6 +294,7 @@ impl Swarm {
                     "runs": runs, "steps": total.steps, "faults": total.faults, "answered": total.answered,
                     "slowest_recovery_us": total.recovery.0, "failed": failed,
                     "stopped_early": stop.map(Stop::name), "next_seed": next_seed, "gaps": gaps,
+                    "inconclusive": summary.why_inconclusive(),
                 })
             );
             return;
@@ -303,7 +310,8 @@ impl Swarm {
                 None if excused == 0 => "every cluster recovered".to_string(),
                 None => format!("{} of the clusters recovered", runs - excused),
             };
-            println!("{runs} runs with {} of faults each: no guarantee is broken, {verdict}", config.span);
+            let found = if summary.why_inconclusive().is_some() { "inconclusive" } else { "no guarantee is broken" };
+            println!("{runs} runs with {} of faults each: {found}, {verdict}", config.span);
             println!("{} steps, {} faults, {} requests answered", total.steps, total.faults, total.answered);
             if only.is_none() && excused < runs {
                 println!("slowest recovery: {}", total.recovery);
@@ -416,6 +424,13 @@ struct SwarmSummary {
 }
 
 impl SwarmSummary {
+    fn why_inconclusive(&self) -> Option<&'static str> {
+        if self.failed > 0 {
+            return None;
+        }
+        Gap::why_inconclusive(self.gaps.iter().map(|counted| &counted.gap))
+    }
+
     fn add(&mut self, passed: Passed) {
         self.runs += 1;
         self.total.steps += passed.steps;

@@ -2,6 +2,7 @@
 
 use std::process::ExitCode;
 
+use crate::check::Gap;
 use crate::playground::settings::Settings;
 use crate::playground::timeline::Moment;
 use crate::playground::{self, Playground};
@@ -11,7 +12,7 @@ use crate::types::Time;
 use clap::Args;
 
 use crate::cli::event_printer::{EventPrinter, PrintOptions};
-use crate::cli::{SettingArgs, metrics, read_time, summary};
+use crate::cli::{SettingArgs, inconclusive, metrics, read_time, summary};
 use crate::host::limits::Limits;
 use crate::host::output;
 use crate::host::scenario_file::warn;
@@ -28,7 +29,7 @@ happen at the same time, add a step number: `600ms#312` means at 600ms, after st
 Exit codes:
   0  no invariant was violated
   1  an invariant was violated
-  2  the input is invalid, or the run is too long";
+  2  the input is invalid, the run is too long, or a check gave up";
 
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
@@ -77,8 +78,10 @@ impl Watch {
             text: first.text,
             at: first.at,
         });
+        let gave_up = if broken.is_none() { Gap::why_inconclusive(cluster.gaps()) } else { None };
+        let unchecked = stopped.or(gave_up.map(inconclusive));
         if self.json {
-            let failure = broken.as_ref().map(ToString::to_string).or(stopped.as_ref().map(ToString::to_string));
+            let failure = broken.as_ref().map(ToString::to_string).or(unchecked.as_ref().map(ToString::to_string));
             summary::print_json(&cluster, failure, &[], self.metrics);
         } else {
             if self.metrics {
@@ -86,10 +89,10 @@ impl Watch {
             }
             println!("{}hash {:016x}", summary::gaps(&cluster), cluster.hash());
         }
-        stopped.iter().for_each(output::report);
+        unchecked.iter().for_each(output::report);
         if broken.is_some() {
             Ok(ExitCode::from(1))
-        } else if stopped.is_some() {
+        } else if unchecked.is_some() {
             Ok(ExitCode::from(2))
         } else {
             Ok(ExitCode::SUCCESS)

@@ -131,7 +131,7 @@ impl Why {
             (None, Some(_)) if !self.json => println!("\nTo get this history as a scenario, add `--save FILE`."),
             (None, _) => {}
         }
-        Ok(ExitCode::SUCCESS)
+        Ok(if answer.is_decided() { ExitCode::SUCCESS } else { ExitCode::from(2) })
     }
 }
 

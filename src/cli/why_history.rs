@@ -26,6 +26,10 @@ impl HistoryAnswer {
         &self.logs
     }
 
+    pub(super) fn is_decided(&self) -> bool {
+        matches!(self.verdict, Ok(Verdict::Reachable(_) | Verdict::Unreachable(_)))
+    }
+
     /// The history, if the logs are reachable.
     pub(super) fn reigns(&self) -> Option<&[Reign]> {
         if let Ok(Verdict::Reachable(reigns)) = &self.verdict { Some(reigns) } else { None }

@@ -108,6 +108,8 @@ pub(crate) use run_state::{ReplayCheck, SeekTarget};
 #[cfg(target_arch = "wasm32")]
 pub(crate) use typed_logs::TypedLogs;
 pub(crate) use validate::Validator;
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) use warnings::first_vacuous_line;
 #[cfg(any(target_arch = "wasm32", feature = "cli"))]
 pub(crate) use warnings::input_warnings;
 #[cfg(any(target_arch = "wasm32", feature = "room"))]

@@ -7,7 +7,7 @@ use raft_playground::raft::Raft;
 use raft_playground::test_cluster::Harness;
 use serde_json::Value;
 
-use crate::common::cli::{assert_contains, empty_folder, json_lines, output_of, stderr, write_file};
+use crate::common::cli::{assert_contains, empty_folder, json_lines, output_of, run_with_status, stdout, write_file};
 use crate::common::clusters::{play_script, script};
 
 const NINE_CLIENTS: &str = "num_nodes=3 num_clients=9";
@@ -20,8 +20,8 @@ fn checked(cluster: &Playground, invariant: &str) -> Option<u64> {
     cluster.checks().iter().find(|check| check.invariant == invariant).map(|check| check.checked)
 }
 
-fn last_object(arguments: &[&str]) -> Value {
-    json_lines(&output_of(&[arguments, &["--json"]].concat())).pop().expect("a last object")
+fn last_object(status: i32, arguments: &[&str]) -> Value {
+    json_lines(&stdout(&run_with_status(status, &[arguments, &["--json"]].concat()))).pop().expect("a last object")
 }
 
 fn causes(object: &Value) -> Vec<&str> {
@@ -74,7 +74,7 @@ fn what_was_left_out_is_not_counted() {
 }
 
 #[test]
-fn run_and_explore_say_that_the_check_gave_up() {
+fn a_command_is_inconclusive_if_the_check_gave_up() {
     let folder = empty_folder("gaps");
     let file = |name: &str, lines: &str| write_file(&folder.join(name), &script(NINE_CLIENTS, lines).to_string());
     // In the exploration the check gives up only after some moves.
@@ -82,55 +82,57 @@ fn run_and_explore_say_that_the_check_gave_up() {
     let explore =
         ["explore", &before, "--log", "20", "--terms", "1", "--requests", "0", "--invariant", "linearizability"];
     let explore = |more: &[&'static str]| [&explore[..], &["--max-states", "60"], more].concat();
+    let timed: Vec<String> = CROWD.split("; ").skip(2).map(|step| format!("100ms {step}")).collect();
+    let mut watch = vec!["watch", "-s", "num_nodes=3", "-s", "num_clients=9", "0ms timeout n1"];
+    watch.extend(timed.iter().map(String::as_str));
     for command in
-        [vec!["run", &after], explore(&["--search", "random"]), explore(&["--search", "depth", "--in-order"])]
+        [vec!["run", &after], watch, explore(&["--search", "random"]), explore(&["--search", "depth", "--in-order"])]
     {
-        assert_contains(&output_of(&command), &[GAVE_UP]);
-        assert_eq!(causes(&last_object(&command)), ["too-many-states"], "{command:?}");
+        assert_contains(&stdout(&run_with_status(2, &command)), &[GAVE_UP]);
+        let object = last_object(2, &command);
+        assert_eq!(causes(&object), ["too-many-states"], "{command:?}");
+        assert!(object["failure"].is_string() || object["inconclusive"].is_string(), "{object}");
     }
-    assert_eq!(causes(&last_object(&["run", &before])), [""; 0]);
+    assert_eq!(causes(&last_object(0, &["run", &before])), [""; 0]);
     assert_contains(&output_of(&["watch", "-s", "reads=local"]), &["Linearizability is not checked, because"]);
 }
 
 #[test]
 fn an_exploration_names_the_guarantees_that_broke_before_it() {
     let explore = ["explore", "bug/commit_falls", "--depth", "0"];
-    assert_eq!(causes(&last_object(&explore)), ["broken", "no-reads"]);
-    assert_eq!(causes(&last_object(&[&explore[..], &["--invariant", "log-matching"]].concat())), [""; 0]);
+    assert_eq!(causes(&last_object(2, &explore)), ["broken", "no-reads"]);
+    assert_eq!(causes(&last_object(2, &[&explore[..], &["--invariant", "log-matching"]].concat())), [""; 0]);
 }
 
 #[test]
 fn a_swarm_counts_the_runs_with_each_gap_and_calls_none_of_them_recovered() {
     let swarm = |more: &[&'static str]| [&["swarm", "--for", "100ms", "--seeds"], more].concat();
     let paxos = swarm(&["3..6", "--protocol", "multi_paxos"]);
-    let gap = &last_object(&paxos)["gaps"][0];
+    let gap = &last_object(0, &paxos)["gaps"][0];
     assert_eq!((&gap["cause"], &gap["runs"], &gap["first_seed"]), (&"not-promised".into(), &3.into(), &3.into()));
     assert_contains(&output_of(&paxos), &["In 3 runs, such as that of seed 3: Linearizability is not checked"]);
     let one_check = [&paxos[..], &["--invariant", "in-order"]].concat();
-    assert_eq!(causes(&last_object(&one_check)), [""; 0], "only the chosen check can have a gap");
+    assert_eq!(causes(&last_object(0, &one_check)), [""; 0], "only the chosen check can have a gap");
 
     let cut_links = swarm(&["16..19", "--protocol", "two_phase_commit"]);
-    assert_eq!(causes(&last_object(&cut_links)), ["links-stay-cut"]);
+    assert_eq!(causes(&last_object(0, &cut_links)), ["links-stay-cut"]);
     assert_contains(&output_of(&cut_links), &["2 of the clusters recovered", "seed 18: Liveness is not checked"]);
 }
 
 #[test]
 #[ignore = "it registers a protocol, which other tests would see, so the next test runs it in a process of its own"]
-fn a_test_cluster_has_the_gaps_of_its_run() {
+#[should_panic = "The test is inconclusive"]
+fn a_test_cluster_panics_if_a_check_gives_up() {
     let mut cluster = Harness::<Raft>::with_settings(NINE_CLIENTS);
     cluster.apply("timeout n1");
     cluster.run("100ms");
     CROWD.split("; ").skip(2).for_each(|step| cluster.apply(step));
     cluster.run("200ms");
-    assert!(matches!(cluster.gaps(), [gap] if gap.text.starts_with(GAVE_UP)), "{:?}", cluster.gaps());
 }
 
 #[test]
-fn a_test_that_passes_warns_once_if_a_check_gave_up() {
+fn a_test_fails_if_a_check_gives_up() {
     let mut tests = Command::new(std::env::current_exe().expect("this program"));
-    let output =
-        tests.args(["--ignored", "a_test_cluster_has_the_gaps_of_its_run"]).env_remove("RUST_TEST_NOCAPTURE").output();
-    let output = output.expect("it starts");
-    assert!(output.status.success());
-    assert_eq!(stderr(&output).matches(GAVE_UP).count(), 1, "{}", stderr(&output));
+    let output = tests.args(["--ignored", "a_test_cluster_panics_if_a_check_gives_up"]).output().expect("it starts");
+    assert_contains(&stdout(&output), &["test result: ok. 1 passed"]);
 }

@@ -2,6 +2,7 @@
 //!
 //! Each row of `typed-files.json` changes the clean file: `replace` has pairs of texts, `repeat` stands for `@`, and
 //! `text` replaces everything. The result is that of the clean file, unless the row `differs`, `fails`, or has an `error`.
+//! A row that is `inconclusive` plays like the clean file, but does not pass.
 
 use raft_playground::internals::playground::card;
 use raft_playground::internals::scenario::Line;
@@ -42,15 +43,16 @@ fn a_file_gives_the_result_of_the_clean_one_or_a_message_with_its_line() {
     assert!(clean.status.success(), "{}", stderr(&clean));
     for row in table["files"].as_array().unwrap() {
         let output = run_row(row);
-        let (said, status) =
-            (stderr(&output), if row["error"].is_string() { 2 } else { i32::from(row["fails"] == true) });
+        let said = stderr(&output);
+        let plays = !row["error"].is_string() && row["fails"] != true;
+        let status = if row["error"].is_string() || row["inconclusive"] == true { 2 } else { i32::from(!plays) };
         assert_eq!(output.status.code(), Some(status), "{row}\n{said}");
         let message = ["error", "warning", "notice"].iter().find_map(|kind| row[kind].as_str());
         assert!(message.map_or(said.is_empty(), |message| said.contains(message)), "{row}\n{said}");
         assert!(row["line"].as_u64().is_none_or(|line| said.contains(&format!("x.toml:{line}:"))), "{row}\n{said}");
         assert_eq!(said.contains("warning"), row["warning"].is_string(), "{row}\n{said}");
         assert!(said.len() < 2_000, "{row}");
-        assert_eq!(stdout(&output) == stdout(&clean), status == 0 && row["differs"] != true, "{row}");
+        assert_eq!(stdout(&output) == stdout(&clean), plays && row["differs"] != true, "{row}");
     }
 }
 

@@ -2,7 +2,9 @@
 
 use std::path::Path;
 
-use crate::common::cli::{assert_contains, empty_folder, output_of, path_text, run, stderr, write_file};
+use crate::common::cli::{
+    assert_contains, empty_folder, json_lines, output_of, path_text, run, run_with_status, stderr, stdout, write_file,
+};
 
 /// The warnings about a file. `replay` reads it, but plays nothing without a hash, so its times can be long.
 fn warnings_of(file: &Path) -> String {
@@ -109,16 +111,19 @@ fn a_negation_that_cannot_fail_gets_a_warning_and_its_correction_gets_none() {
         ("expect answer c1 != key not found: y.", "`y`", "expect answer c1 != key already exists: x"),
         ("expect answer c1 != OK.", "`OK`", "expect answer c1 != ok"),
         ("expect answer c1 != NOT_FOUND", "`key not found: KEY`", "expect answer c1 != session expired"),
-        ("expect answer c1 != alice", "`Alice`", "expect answer c1 != Bob"),
+        ("expect answer c1 != alice", "`Alice`", "expect answer c1 != Alice"),
         ("expect answer c2 != OK", "c2 sends no request", "traffic on\nexpect answer c2 != OK"),
         ("expect state n1 n2 != replicating", "`replicate`", "expect state leader follower != replicate"),
         ("expect not match n1 n1 > 0", "itself", "expect not match leader n2 > 0"),
         ("expect term n1 != two", "never `two`", "expect term n1 != 20"),
         ("expect log n1 != 1 1.", "never `1.`", "expect log n1 != 1 1"),
-        ("expect no kv n1 nmae", "`name`", "expect no kv n1 y"),
+        ("expect no kv n1 nmae", "`name`", "expect no kv n1 name"),
+        ("expect no kv n1 zebra", "the key `zebra`", "expect no kv n1 x"),
         ("expect no kv n1 x:1", "`x`", "expect kv n1 x != 1"),
-        ("expect kv n1 z != 1", "the key `z`", "expect kv n1 x != 2"),
-        ("expect kv n1 x != 1.", "`1`", "expect kv n1 x != -1"),
+        ("expect kv n1 z != 1", "the key `z`", "expect kv n1 x != Alice"),
+        ("expect kv n1 a != 2", "the key `a`", "traffic on\nexpect kv n1 a != val_2"),
+        ("expect kv n1 x != 2", "the value `2`", "x=2\nexpect kv n1 x != 2"),
+        ("expect kv n1 x != 1.", "`1`", "expect kv n1 x != 1"),
         ("expect kv n1 x != none", "`no kv NODE KEY`", "expect not no kv n1 x"),
         ("expect refused set pre_vot true", "`pre_vote`?", "expect refused set pre_vot true because unknown-option"),
     ] {
@@ -128,6 +133,25 @@ fn a_negation_that_cannot_fail_gets_a_warning_and_its_correction_gets_none() {
     let in_paxos = |line: &str| format!("protocol = 'multi_paxos'\n{}", script(line));
     assert_contains(&warnings(&folder, &in_paxos("expect term n1 != 1")), &["`2.1`"]);
     assert_is_clean(&folder, &in_paxos("expect term n1 != 1.1\nexpect not term n1 > 1"));
+}
+
+#[test]
+fn a_run_with_an_expectation_that_cannot_fail_plays_but_does_not_pass() {
+    let file = empty_folder("vacuous_run").join("x.toml");
+    for (line, status) in [
+        ("expect not kv n1 colour = blue", 2),
+        ("when no kv n1 colour", 2),
+        ("expect not kv n1 color = blue", 0),
+        ("expect not kv n1 colour = blue\nexpect leader", 1),
+    ] {
+        // Other warnings hide the one about this line, and a saved run gets none.
+        let lines = format!("{}put c1 color blue\n{line}", "t = 2s\n".repeat(6));
+        let text = format!("format = 1\nopens_at = '0ms#0'\n{}", script(&lines));
+        let output = run_with_status(status, &["run", &write_file(&file, &text), "--json"]);
+        let failure = json_lines(&stdout(&output)).pop().expect("a summary")["failure"].to_string();
+        assert_eq!(failure == "null", status == 0, "{line}");
+        assert_eq!(failure.contains("x.toml:11 cannot fail") && failure.contains("`color`"), status == 2, "{failure}");
+    }
 }
 
 #[test]

@@ -84,6 +84,17 @@ pub(super) fn warnings(entries: &[Entry], scenario: &Scenario) -> Vec<EntryError
     found
 }
 
+/// The index of the first line that checks something but cannot fail, and why it cannot. A run with such a line plays
+/// like any other, so that stored files still open, but it does not count as a pass.
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) fn first_vacuous_line(scenario: &Scenario) -> Option<(usize, String)> {
+    let context = Context::new(&scenario.settings, &scenario.script)?;
+    // These conditions are about what the reader answers or does, and the reader may write other keys.
+    let is_for_reader = |line: &Line| matches!(line.action, Some(ScriptAction::Ask(_) | ScriptAction::Goal(_)));
+    let mut checks = scenario.script.iter().enumerate().filter(|(_, line)| !is_for_reader(line));
+    checks.find_map(|(index, line)| Some((index, negations::in_line(line, &context)?)))
+}
+
 fn without_script(scenario: &Scenario) -> Scenario {
     let Scenario { opens_at, length, .. } = *scenario;
     Scenario { settings: scenario.settings.clone(), opens_at, length, ..Scenario::default() }

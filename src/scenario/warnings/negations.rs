@@ -1,4 +1,4 @@
-//! Warns of negated expectations that cannot fail. A mistake in any other expectation shows when the run fails.
+//! Finds negated expectations that cannot fail. A mistake in any other expectation shows when the run fails.
 
 use super::Context;
 use super::data::has_own_warning;
@@ -47,14 +47,13 @@ fn in_refused(step: Step, settings: &Settings) -> Option<String> {
 fn in_data(condition: &Condition, workload: &Workload) -> Option<String> {
     let keys = &workload.written_keys;
     match condition {
-        Condition::Kv(_, key, None) => in_spelling("writes the key", key, keys),
-        Condition::Kv(_, key, Some(_)) if !keys.is_empty() && !keys.contains(key) => {
+        Condition::Kv(_, key, _) if !keys.is_empty() && !keys.contains(key) => {
             in_spelling("writes the key", key, keys).or_else(|| Some(format!("no request writes the key `{key}`")))
         }
         Condition::Kv(_, _, Some(value)) if is_among(value, ABSENCE_WORDS) && !workload.values.contains(value) => {
             Some(format!("no request writes the value `{value}`: the condition for a missing key is `no kv NODE KEY`"))
         }
-        Condition::Kv(_, _, Some(value)) => in_spelling("writes the value", value, &workload.values),
+        Condition::Kv(_, _, Some(value)) => in_written_value(value, workload),
         Condition::Answer(client, _) if workload.leaves_out(*client) => Some(format!("{client} sends no request")),
         Condition::Answer(_, answer) => in_answer(answer, workload),
         _ => None,
@@ -72,10 +71,18 @@ fn in_answer(answer: &str, workload: &Workload) -> Option<String> {
             if is_outcome && !workload.values.contains(value) {
                 return Some(format!("no request writes the value `{value}`: an answer is {ANSWERS}"));
             }
-            in_spelling("writes the value", value, &workload.values)
+            in_written_value(value, workload)
         }
         _ => Some(format!("`{answer}` is never a whole answer: expected {ANSWERS}")),
     }
+}
+
+fn in_written_value(value: &str, workload: &Workload) -> Option<String> {
+    if !workload.leaves_out_value(value) {
+        return None;
+    }
+    in_spelling("writes the value", value, &workload.values)
+        .or_else(|| Some(format!("no request writes the value `{value}`")))
 }
 
 fn is_among(value: &str, words: &str) -> bool {

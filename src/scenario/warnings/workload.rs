@@ -80,6 +80,12 @@ impl Workload {
         self.written_keys.contains(key) && self.read_keys.contains(key)
     }
 
+    /// Whether only other values are written. Those of random requests are not known in advance.
+    pub(super) fn leaves_out_value(&self, value: &str) -> bool {
+        let may_be_random = self.has_traffic && value.starts_with("val_");
+        !may_be_random && !self.written_keys.is_empty() && !self.values.contains(value)
+    }
+
     /// Whether only other clients send requests.
     pub(super) fn leaves_out(&self, client: ClientId) -> bool {
         !self.has_traffic && !self.clients.is_empty() && !self.clients.contains(&client)

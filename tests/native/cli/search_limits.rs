@@ -57,8 +57,16 @@ fn an_exploration_says_how_much_memory_it_used_and_whether_it_was_complete() {
     let whole = last_object(&output_of(&words(small)));
     assert_eq!((&whole["status"], &whole["stopped_early"]), (&"exhausted".into(), &Value::Null));
     assert!(whole["bytes"].as_u64() > Some(1_000_000), "the table of states is only a part of the memory: {whole}");
-    let part = last_object(&output_of(&words(&format!("{small} --max-states 5"))));
-    assert_eq!((&part["status"], &part["stopped_early"]), (&"full".into(), &"max-states".into()));
+    assert_eq!(whole["inconclusive"], Value::Null);
+    for (flags, stopped_early, why) in [
+        ("--max-states 5", Some("max-states"), "stopped early at --max-states"),
+        ("--depth 0", None, "the bounds allow no move"),
+        ("--depth 1 --search depth", None, "can miss states"),
+    ] {
+        let part = last_object(&stdout(&run_with_status(2, &words(&format!("{small} {flags}")))));
+        assert_eq!((&part["status"], part["stopped_early"].as_str()), (&"full".into(), stopped_early));
+        assert_contains(part["inconclusive"].as_str().expect("a reason"), &[why]);
+    }
 }
 
 #[test]
@@ -69,12 +77,10 @@ fn a_search_says_what_it_has_not_checked() {
         (&["--reads", "1", "-s", "reads=local"], "Linearizability is not checked, because any node answers"),
         (&["--reads", "1", "-s", "sessions=false", "--json"], "Linearizability is not checked, because without"),
         (&["--reads", "1", "--may", "set reads local"], "Linearizability is not checked after a change of the options"),
-        (&["--depth", "0"], "Nothing was searched"),
-        (&["--depth", "1", "--search", "depth"], "can miss states"),
     ] {
-        assert_contains(&output_of(&[&small, flags].concat()), &[expected]);
+        assert_contains(&stdout(&run_with_status(2, &[&small, flags].concat())), &[expected]);
     }
-    assert!(!output_of(&[&small[..], &["--reads", "1"]].concat()).contains("not checked"));
+    assert!(!stdout(&run_with_status(2, &[&small[..], &["--reads", "1"]].concat())).contains("not checked"));
     for command in ["explore", "swarm"] {
         let refusal = refusal_of(&[command, "--invariant", "linearizability", "-s", "reads=local"]);
         assert_contains(&refusal, &["has nothing to check, because any node answers"]);

@@ -83,7 +83,7 @@ fn history_says_where_it_does_not_apply() {
         ("given.n1.members = 'n1 n2 n3'", "configuration"),
         ("given.n1.log = '1, 1 members n1 n2 n3 n4'", "configuration"),
     ] {
-        let output = run_with_status(0, &["why", &write_file(&folder.join("logs.toml"), text), "history"]);
+        let output = run_with_status(2, &["why", &write_file(&folder.join("logs.toml"), text), "history"]);
         assert_contains(&stdout(&output), &["does not apply", reason]);
     }
 }
