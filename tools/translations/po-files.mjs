@@ -3,6 +3,7 @@ import { po } from 'gettext-parser';
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { decodeOrThrow } from '../../www/core/model/decode-text.js';
 import { LOCALES } from '../shared/languages.mjs';
 
 /**
@@ -50,10 +51,8 @@ const poPath = (tag, catalog) => join(LOCALES, tag, `${catalog}.po`);
  */
 export const poName = (tag, catalog) => relative('.', poPath(tag, catalog));
 
-/** @param {Uint8Array} bytes */
-function parseBytes(bytes) {
-  // With lone carriage returns, the parser would take the whole file for a comment, and an update would empty it.
-  const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes).replace(/\r\n?/g, '\n');
+/** @param {string} text */
+function parseText(text) {
   const { headers, translations, obsolete = {} } = po.parse(text, { validation: true });
   const entries = [...entriesIn(translations, false), ...entriesIn(obsolete, true)];
   return { text, headers, entries };
@@ -66,14 +65,13 @@ function parseBytes(bytes) {
 function parseFile(tag, catalog) {
   const path = poPath(tag, catalog);
   if (!existsSync(path)) return undefined;
+  const text = decodeOrThrow(readFileSync(path), poName(tag, catalog));
   try {
-    return parseBytes(readFileSync(path));
+    return parseText(text);
   } catch (error) {
-    const isBadEncoding = /** @type {NodeJS.ErrnoException} */ (error).code === 'ERR_ENCODING_INVALID_ENCODED_DATA';
     const { message } = /** @type {Error} */ (error);
     const withHint = message.replace(/(End-of-line within string at line \d+)\..*/, '$1. Is its closing " missing?');
-    const problem = isBadEncoding ? 'it is not UTF-8. Save it as UTF-8.' : withHint;
-    throw new Error(`cannot read ${poName(tag, catalog)}: ${problem}`, { cause: error });
+    throw new Error(`cannot read ${poName(tag, catalog)}: ${withHint}`, { cause: error });
   }
 }
 
@@ -122,7 +120,7 @@ export function readCommittedEntries(tag, catalog) {
   const options = { cwd: LOCALES, maxBuffer: Infinity };
   const { status, stdout } = spawnSync('git', ['show', `HEAD:./${tag}/${catalog}.po`], options);
   try {
-    return status === 0 ? parseBytes(stdout).entries : [];
+    return status === 0 ? parseText(decodeOrThrow(stdout, poName(tag, catalog))).entries : [];
   } catch {
     // The translator may be repairing that very version.
     return [];
@@ -153,7 +151,7 @@ const sectionOf = (entries) => ({
 /**
  * Why writing the file again would lose some of it.
  *
- * @param {ReturnType<typeof parseBytes>} file
+ * @param {ReturnType<typeof parseText>} file
  */
 function findUnreadPart({ text, headers, entries }) {
   const comment = COMMENT_INSIDE_ENTRY.exec(text);
