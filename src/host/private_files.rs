@@ -27,6 +27,13 @@ pub(crate) fn create_folder(folder: &Path) -> io::Result<()> {
     Ok(())
 }
 
+/// Renames a folder, and makes its new path durable.
+#[cfg(feature = "cluster")]
+pub(crate) fn rename_folder(from: &Path, to: &Path) -> io::Result<()> {
+    fs::rename(from, to)?;
+    sync_ancestors(to)
+}
+
 /// Makes the path to `folder` durable.
 pub(crate) fn sync_ancestors(folder: &Path) -> io::Result<()> {
     for (height, ancestor) in std::path::absolute(folder)?.ancestors().enumerate() {

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::LEADER_NOOP;
+use super::identity::ClusterId;
 use crate::kv::{Command, Request};
 use crate::raft::{Base, Disk, Entry, Log, Snapshot};
 use crate::types::{LogIndex, Term};
@@ -44,8 +45,11 @@ pub(super) fn leader_noop(number: u64) -> Arc<Request> {
     Request::new(LEADER_NOOP, number, Command::Noop)
 }
 
-fn begins_period(entry: &Entry) -> bool {
-    entry.request().is_some_and(|request| matches!(request.origin, Some((LEADER_NOOP, _))))
+/// Whether this entry has a random number and is the first of its term. `init` writes one, too: the cluster ID.
+fn begins_period(index: LogIndex, entry: &Entry) -> bool {
+    let Some(request) = entry.request() else { return false };
+    let is_from_init = index == LogIndex(1) && ClusterId::proposed_by(request).is_some();
+    is_from_init || matches!(request.origin, Some((LEADER_NOOP, _)))
 }
 
 impl Lineage {
@@ -59,7 +63,7 @@ impl Lineage {
         {
             let term = entry.term;
             let last = log.find_conflict_by_term(end, term);
-            if begins_period(entry) {
+            if begins_period(first, entry) {
                 let id = log.digest_at(first).expect("the log has this entry");
                 periods.push(LeaderPeriod { term, first, last, id });
             } else if let Some(continued) = periods.last_mut().filter(|period| period.term == term) {

@@ -8,7 +8,6 @@ use std::fmt::Display;
 use std::io::{self, ErrorKind};
 use std::path::Path;
 
-use crate::host::program;
 use crate::types::NodeId;
 
 /// The title of a section in docs/real-cluster/operations.md. tests/addons/server/remedies.rs follows each one.
@@ -44,8 +43,8 @@ pub(super) fn advise_on_empty_directory(observation: impl Display, node: NodeId)
     let advice = advise(format!("{observation}. If {node} has run before, check --data"), USE_LAST_DIRECTORY);
     let [Procedure(start), Procedure(add)] = [START_CLUSTER, ADD_NODE];
     format!(
-        "{advice}. If {node} has never run, `{} init` creates its directory: see \"{start}\" or \"{add}\"",
-        program()
+        "{advice}. If {node} has never run, `raft-playground init` creates its directory: \
+         see \"{start}\" or \"{add}\""
     )
 }
 

@@ -77,10 +77,13 @@ impl Output {
                 fill(node, Arc::new(LockedFolder::create(&self.unfinished.join(node.to_string()))?))?;
             }
             note_created(&self.unfinished, cluster, nodes)?;
-            std::fs::rename(&self.unfinished, &self.path)
+            private_files::rename_folder(&self.unfinished, &self.path)
         };
-        fill_and_rename().map_err(|error| remove_after(cannot_write(error), &self.unfinished))?;
-        private_files::sync_ancestors(&self.path).map_err(|error| remove_after(cannot_write(error), &self.path))
+        fill_and_rename().map_err(|error| {
+            // The fsync after the rename can fail, too.
+            let is_renamed = self.unfinished.try_exists().is_ok_and(|exists| !exists);
+            remove_after(cannot_write(error), if is_renamed { &self.path } else { &self.unfinished })
+        })
     }
 
     /// `options` go at the end of each command.

@@ -75,6 +75,10 @@ impl Checker {
         self.is_in(log, self.last_commit())
     }
 
+    pub(super) fn has_committed_all(&self, log: &Log) -> bool {
+        self.committed.get(&log.last_index()) == Some(&log.last_digest())
+    }
+
     pub(super) fn has_committed(&self, index: LogIndex, entry: &Entry) -> bool {
         let previous = self.committed.get(&LogIndex(index.0 - 1)).copied().unwrap_or_default();
         self.committed.get(&index) == Some(&entry.digest_after(previous))

@@ -10,6 +10,7 @@ use super::clients::{Clients, KEYS, PROMPT_TIME, any_put};
 use super::world::World;
 use super::{Checked, SECOND};
 use crate::addons::server::goals::GOAL_TIME;
+use crate::addons::server::storage::discarded_prefix;
 use crate::addons::server::{ClientResult, Folder, Goal, IfExists, REQUEST_TIME, RequestError};
 use crate::kv::Command;
 use crate::raft::Hosted;
@@ -217,9 +218,11 @@ fn snapshot(drill: &mut Drill<'_>) -> Checked {
     let commit = drill.core(id).commit();
     let answer = drill.world.ask(id, |replica, reply, _| replica.take_snapshot(reply));
     drill.world.wait_for(answer, SECOND)?.map_err(|why| format!("{why:?}"))?;
-    let names = drill.world.node(id).folder.names().unwrap();
+    let mut names = drill.world.node(id).folder.names().unwrap();
+    names.retain(|name| discarded_prefix(name).is_none());
     require(names == ["has-wal", "snapshot", "synced", "wal"], || format!("{id} has the files {names:?}"))?;
     drill.world.cut_power(id);
     drill.world.start(id)?;
-    require(drill.core(id).commit() == commit, || format!("{id} starts without a snapshot up to {commit}"))
+    let end = drill.core(id).snapshot().map(|snapshot| snapshot.index);
+    require(end == Some(commit), || format!("{id} starts without a snapshot up to {commit}"))
 }

@@ -124,6 +124,10 @@ impl CarelessOperator {
             Step::Start(id) if world.replica(id).is_some() => {}
             Step::Start(id) => {
                 self.wanted.insert(id);
+                if world.dice.one_in(3) {
+                    // Like a node of release 0.1.7, it then doesn't know its commit index.
+                    world.node(id).folder = world.node(id).folder.with("synced", None);
+                }
                 world.delete_stop_marker(id);
                 world.start(id)?;
             }

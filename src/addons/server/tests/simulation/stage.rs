@@ -31,8 +31,12 @@ pub(super) fn set(nodes: &[NodeId]) -> NodeSet {
 impl Stage {
     /// Three founders, of which `leader` leads.
     pub(super) fn new(settings: Settings, without: Without, leader: NodeId) -> Stage {
+        Stage::with_seed(1, settings, without, leader)
+    }
+
+    pub(super) fn with_seed(seed: u64, settings: Settings, without: Without, leader: NodeId) -> Stage {
         let mut stage =
-            Stage { world: World::new(Dice(1.into()), 3, None, settings, without), clients: Clients::default() };
+            Stage { world: World::new(Dice(seed.into()), 3, None, settings, without), clients: Clients::default() };
         stage.world.checker.as_mut().unwrap().ignores_join_points = without == Without::JoinPoint;
         stage.reach(leader, Goal::Leader(leader));
         stage.put(leader, "x", "old");

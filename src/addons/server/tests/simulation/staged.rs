@@ -161,8 +161,8 @@ fn followers_learn_of_a_new_leaders_first_commit_without_a_heartbeat() {
 
 #[test]
 fn slow_disks_are_reported_and_do_not_keep_a_leader_from_being_elected() {
-    for slow in [&[N1, N2, N3][..], &[N2, N3], &[N3]] {
-        let mut stage = Stage::new(settings(), Without::Nothing, N1);
+    let terms_needed = |slow: &[NodeId], seed| {
+        let mut stage = Stage::with_seed(seed, settings(), Without::Nothing, N1);
         let term = stage.world.replica(N2).unwrap().core.term();
         slow.iter().for_each(|id| stage.world.node(*id).sync_time = 700 * MILLISECOND);
         stage.world.kill(N1);
@@ -173,8 +173,15 @@ fn slow_disks_are_reported_and_do_not_keep_a_leader_from_being_elected() {
             clients.act(&mut stage.world, Some(50 * MILLISECOND)).unwrap();
         }
         stage.put(N2, "x", "new");
-        let terms = stage.world.replica(N2).unwrap().core.term().0 - term.0;
-        assert!(terms <= 3 && stage.count_printed("n3 has a slow disk") == 2, "{slow:?}: {:#?}", stage.world.printed);
+        assert_eq!(stage.count_printed("n3 has a slow disk"), 2, "{slow:?}: {:#?}", stage.world.printed);
+        stage.world.replica(N2).unwrap().core.term().0 - term.0
+    };
+    for slow in [&[N1, N2, N3][..], &[N2, N3], &[N3]] {
+        // A candidate with a fast disk doesn't know how long to wait for a slow voter, so single runs vary.
+        let mut terms = [1, 2, 3, 4, 5, 6, 7].map(|seed| terms_needed(slow, seed));
+        terms.sort_unstable();
+        std::println!("{slow:?}: {terms:?}");
+        assert!(terms[terms.len() / 2] <= 3, "{slow:?}: {terms:?}");
     }
 }
 

@@ -388,12 +388,16 @@ impl World {
         }
         // A real node takes all inputs that are ready before it advances.
         let is_batched = !matches!(event, Event::Wake) && self.dice.one_in(4);
+        let printed_before = self.printed.len();
         let write_at_stake = if let Event::Store(..) = event { self.last_committed_write(id) } else { None };
         if let Err(why) = self.handle(id, event) {
             return self.stop(id, why);
         }
         if let Some(write) = write_at_stake {
             self.check_still_has(id, write)?;
+        }
+        if self.printed[printed_before..].iter().any(|line| line.contains("keeps its former log")) {
+            self.check_discard_was_needed(id)?;
         }
         self.observe(id)?;
         if is_batched {
@@ -423,6 +427,15 @@ impl World {
         let is_kept = readable.any(|contents| contents.damage.is_none() && has_write(&contents.disk));
         self.reach("kept a committed write");
         require(is_kept, || format!("{id} destroys a committed write"))
+    }
+
+    /// Without an operator's mistake, a node discards a log only if that ends in an entry that isn't committed.
+    fn check_discard_was_needed(&self, id: NodeId) -> Checked {
+        let node = &self.nodes[id.index()];
+        let Some(checker) = self.checker.as_ref().filter(|_| !node.is_foreign && !node.is_lost) else { return Ok(()) };
+        let latest = node.folder.discarded().pop().ok_or("there is no discarded log")?;
+        let disk = Contents::of_stopped_node(&latest).map_err(|error| error.to_string())?.disk;
+        require(!checker.has_committed_all(disk.log()), || format!("{id} keeps a log that was only behind"))
     }
 
     /// Returns why the node stops.
