@@ -188,12 +188,18 @@ fn some_running(world: &World) -> Vec<NodeId> {
 
 /// Copies some folders, lets the cluster go on, and puts them back. The restored nodes get a head start on the others.
 fn restore_old_copies(world: &World) -> Vec<Step> {
-    let restored = some_running(world);
+    let mut restored = some_running(world);
+    if world.dice.one_in(2) {
+        // Then one node has the only copy of the later writes.
+        restored = world.running().into_iter().skip(1).collect();
+    }
     // If the whole cluster restarts both times, the same term is likely to be used twice.
     let stopped = if world.dice.one_in(3) { restored.clone() } else { world.running() };
     let each = |nodes: &[NodeId], step: fn(NodeId) -> Step| nodes.iter().copied().map(step).collect::<Vec<_>>();
     // The copies may also bring back members and terms that are long gone.
     let procedures = (0..world.dice.pick(&[0, 0, 1, 4])).flat_map(|_| botch_procedure(world)).collect();
+    // Each further election gives the restored nodes a later term, so that the fork looks like an ordinary conflict.
+    let restart = [each(&restored, Step::Stop), each(&restored, Step::Start), vec![Step::Wait]].concat();
     let phases = [
         each(&stopped, Step::Stop),
         each(&restored, Step::Copy),
@@ -204,6 +210,7 @@ fn restore_old_copies(world: &World) -> Vec<Step> {
         each(&restored, Step::Restore),
         each(&restored, Step::Start),
         vec![Step::Wait],
+        restart.repeat(world.dice.pick(&[0, 1, 2])),
         each(&stopped, Step::Start),
     ];
     phases.concat()

@@ -201,7 +201,8 @@ fn after_mistakes_every_ok_is_true_no_write_is_destroyed_and_nodes_in_contact_ag
     let stops =
         ["log differs", "has acknowledged entries", "was deleted", "truncated"].map(|stop| format!("stop: {stop}"));
     let mistakes = MISTAKES.map(|mistake| format!("{mistake:?}"));
-    let expected = mistakes.into_iter().chain(stops).chain(["kept a committed write".into()]).collect();
+    let kept = ["kept a committed write", "kept a committed write beside a snapshot"].map(String::from);
+    let expected = mistakes.into_iter().chain(stops).chain(kept).collect();
     run_until_reached(Operation::Careless, CARELESS_SEEDS, &expected);
 }
 

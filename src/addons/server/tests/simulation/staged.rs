@@ -177,11 +177,11 @@ fn slow_disks_are_reported_and_do_not_keep_a_leader_from_being_elected() {
         stage.world.replica(N2).unwrap().core.term().0 - term.0
     };
     for slow in [&[N1, N2, N3][..], &[N2, N3], &[N3]] {
-        // A candidate with a fast disk doesn't know how long to wait for a slow voter, so single runs vary.
-        let mut terms = [1, 2, 3, 4, 5, 6, 7].map(|seed| terms_needed(slow, seed));
+        let mut terms = [1, 2, 3, 4, 5].map(|seed| terms_needed(slow, seed));
         terms.sort_unstable();
-        std::println!("{slow:?}: {terms:?}");
-        assert!(terms[terms.len() / 2] <= 3, "{slow:?}: {terms:?}");
+        let [_, _, median, _, worst] = terms;
+        // A candidate with a fast disk doesn't know how long to wait for a slow voter, so it may be unlucky.
+        assert!(median <= 3 && (worst <= 3 || !slow.contains(&N2)), "{slow:?}: {terms:?}");
     }
 }
 

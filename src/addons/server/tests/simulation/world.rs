@@ -425,7 +425,8 @@ impl World {
         let discarded = if self.without == Without::Discarded { Vec::new() } else { node.folder.discarded() };
         let mut readable = discarded.iter().filter_map(|folder| Contents::of_stopped_node(folder).ok());
         let is_kept = readable.any(|contents| contents.damage.is_none() && has_write(&contents.disk));
-        self.reach("kept a committed write");
+        let is_compacted = node.process.as_ref().unwrap().storage.disk.snapshot().is_some();
+        self.reach(if is_compacted { "kept a committed write beside a snapshot" } else { "kept a committed write" });
         require(is_kept, || format!("{id} destroys a committed write"))
     }
 
