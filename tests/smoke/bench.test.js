@@ -83,7 +83,8 @@ test('a node takes the flags and requests of the comparison with etcd', { timeou
   const [flags] = /(?<=format!\(")node [^"]+/.exec(source);
   const folder = mkdtempSync(join(tmpdir(), 'raft-playground-'));
   const filled = flags.replace('{name}', 'n1').replace('{}', 'n1=127.0.0.1:0').replace('{client}', '127.0.0.1:0');
-  const args = [...filled.split(' '), join(folder, 'n1')];
+  execFileSync(PROGRAM, ['init', '--peers', 'n1=127.0.0.1:0', '--out', join(folder, 'created')]);
+  const args = [...filled.split(' '), join(folder, 'created', 'n1')];
   const node = spawn(PROGRAM, args, { stdio: ['ignore', 'pipe', 'inherit'], timeout: TIME_LIMIT });
   const closed = once(node, 'close');
   t.after(async () => {
