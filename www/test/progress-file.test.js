@@ -7,7 +7,11 @@ import { outcomesOf, readProgress, resultOf, writeProgress } from '../teaching/c
 import { useStorage } from './fake-storage.js';
 import { releasedFiles } from './released-files.js';
 
-const read = (content) => readProgressFile(new Blob([content]));
+async function read(content) {
+  const { progress, problem } = await readProgressFile(new Blob([content]));
+  return progress ?? problem;
+}
+
 const lesson = (right, more) => ({ isDone: false, right, ...more });
 const TASK = 'Do it.';
 const merge = (own, opened) => mergeProgress(own, opened, [TASK]);
@@ -28,12 +32,20 @@ test('a file that is cut off anywhere is refused as such', async () => {
   }
 });
 
+test('a file in another encoding is refused with the line', async () => {
+  const text = progressFileText({ commit: lesson(['Wer führt?']) });
+  const readAs = (encoding) => readProgressFile(new Blob([Buffer.from(text, encoding)]));
+  assert.deepEqual(await readAs('latin1'), { problem: 'notUtf8', line: 8 });
+  assert.deepEqual(await readAs('utf16le'), { problem: 'notUtf8', line: 1 });
+});
+
 test('an empty, wrong, damaged or newer file is refused with its reason', async () => {
   const file = (more) => JSON.stringify({ kind: 'raft-playground-progress', format: 1, ...more });
   const withLesson = (commit) => file({ lessons: { election: lesson([]), commit } });
   const refused = {
     empty: ['', ' \n'],
-    other: ['title = "A run"', 'null', '[]', '{"format":2}', new Uint8Array([0x89, 0x50, 0, 0xff, 0])],
+    other: ['title = "A run"', 'null', '[]', '{"format":2}'],
+    notUtf8: [new Uint8Array([0x89, 0x50, 0, 0xff, 0])],
     newer: [file({ format: 2, lessons: 'another form' })],
     damaged: [
       file({}),
@@ -50,7 +62,8 @@ test('an empty, wrong, damaged or newer file is refused with its reason', async 
   for (const [problem, contents] of Object.entries(refused)) {
     for (const content of contents) assert.equal(await read(content), problem, String(content));
   }
-  assert.equal(await readProgressFile({ size: 1, arrayBuffer: () => Promise.reject(new Error()) }), 'unreadable');
+  const deleted = { size: 1, arrayBuffer: () => Promise.reject(new Error()) };
+  assert.deepEqual(await readProgressFile(deleted), { problem: 'unreadable' });
 });
 
 test('a file adds to the lessons of this browser, and a right answer on either side counts', () => {

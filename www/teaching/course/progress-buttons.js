@@ -57,9 +57,9 @@ export function addProgressButtons(book, onChange) {
   const openFile = async (file) => {
     const { name } = file;
     const opened = await readProgressFile(file);
-    if (typeof opened === 'string') return report({ error: texts.problems[opened]({ name }) });
+    if (!opened.progress) return report({ error: texts.problems[opened.problem]({ name, line: opened.line }) });
     const before = readProgress();
-    const after = mergeProgress(before, opened, examTasks);
+    const after = mergeProgress(before, opened.progress, examTasks);
     if (!writeProgress(after)) return report({ error: texts.notStored({ name }) });
     const hasAttempts = countAttempts(after) > countAttempts(before);
     report({ news: texts.opened({ name, hasAttempts }), onUndo: () => takeBack(before, after) });

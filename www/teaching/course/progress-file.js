@@ -10,7 +10,8 @@ import { mergeAttempts } from './attempts.js';
 import { EXAM, NO_PROGRESS, joinNames } from './progress.js';
 
 /** @import { Progress } from './progress.js' */
-/** @typedef {'unreadable' | 'empty' | 'other' | 'damaged' | 'newer'} Problem */
+/** @typedef {'unreadable' | 'notUtf8' | 'empty' | 'other' | 'damaged' | 'newer'} Problem */
+/** @typedef {{ problem: Problem, line?: number, progress?: undefined } | { progress: Progress }} ProgressOrProblem */
 
 const KIND = 'raft-playground-progress';
 /** No browser stores more, so a larger file isn't worth loading. */
@@ -42,35 +43,35 @@ function isLesson(value) {
 
 /**
  * @param {string} text
- * @returns {Progress | Problem}
+ * @returns {ProgressOrProblem}
  */
 function parseProgress(text) {
-  if (text.trim() === '') return 'empty';
+  if (text.trim() === '') return { problem: 'empty' };
   let content;
   try {
     content = JSON.parse(text);
   } catch {
     const isCutBeforeKind = progressFileText({}).startsWith(text);
-    return isCutBeforeKind || text.includes(KIND) ? 'damaged' : 'other';
+    return { problem: isCutBeforeKind || text.includes(KIND) ? 'damaged' : 'other' };
   }
-  if (content?.kind !== KIND) return 'other';
+  if (content?.kind !== KIND) return { problem: 'other' };
   const { format, lessons } = content;
-  if (isNewer('progress', format)) return 'newer';
-  return isRecord(lessons) && Object.values(lessons).every(isLesson) ? lessons : 'damaged';
+  if (isNewer('progress', format)) return { problem: 'newer' };
+  return isRecord(lessons) && Object.values(lessons).every(isLesson) ? { progress: lessons } : { problem: 'damaged' };
 }
 
 /**
  * @param {Blob} file
- * @returns {Promise<Progress | Problem>}
+ * @returns {Promise<ProgressOrProblem>}
  */
 export async function readProgressFile(file) {
-  if (file.size > MAX_BYTES) return 'other';
+  if (file.size > MAX_BYTES) return { problem: 'other' };
   const bytes = await file.arrayBuffer().catch(() => undefined);
-  if (!bytes) return 'unreadable';
-  const { text } = decodeText(bytes);
+  if (!bytes) return { problem: 'unreadable' };
+  const { text, invalidLine } = decodeText(bytes);
   if (text !== undefined) return parseProgress(text);
-  // A file that is cut off within a character is no longer UTF-8.
-  return (await readStart(file, MAX_BYTES)).includes(KIND) ? 'damaged' : 'other';
+  const isCutWithinCharacter = (await readStart(file, MAX_BYTES)).endsWith('\ufffd');
+  return isCutWithinCharacter ? { problem: 'damaged' } : { problem: 'notUtf8', line: invalidLine };
 }
 
 /**

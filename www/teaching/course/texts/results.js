@@ -28,6 +28,7 @@ under “Earlier attempts”.} other {}}`,
 this site to store data, and try again.`,
     problems: {
       unreadable: '“{name}” could not be read. Copy it to this device, and try again.',
+      notUtf8: '“{name}”, line {line}: this is not UTF-8 text. If it is your progress file, save it as UTF-8.',
       empty: '“{name}” is empty. Save your progress again in the browser that has it.',
       other: '“{name}” is not a progress file. Choose one that “Save progress” made, such as raft-progress.json.',
       damaged: '“{name}” is cut off or damaged. Copy it again, or save your progress again in the browser that has it.',
