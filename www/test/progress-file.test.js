@@ -42,10 +42,12 @@ test('a file in another encoding is refused with the line', async () => {
 test('an empty, wrong, damaged or newer file is refused with its reason', async () => {
   const file = (more) => JSON.stringify({ kind: 'raft-playground-progress', format: 1, ...more });
   const withLesson = (commit) => file({ lessons: { election: lesson([]), commit } });
+  const png = new Uint8Array([0x89, 0x50, 0, 0xff, 0]);
+  const jpeg = new Uint8Array([0xff, 0xd8, 0, 0xff, 0xd9]);
   const refused = {
     empty: ['', ' \n'],
     other: ['title = "A run"', 'null', '[]', '{"format":2}'],
-    notUtf8: [new Uint8Array([0x89, 0x50, 0, 0xff, 0])],
+    notUtf8: [png, jpeg],
     newer: [file({ format: 2, lessons: 'another form' })],
     damaged: [
       file({}),

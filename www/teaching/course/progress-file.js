@@ -16,6 +16,8 @@ import { EXAM, NO_PROGRESS, joinNames } from './progress.js';
 const KIND = 'raft-playground-progress';
 /** No browser stores more, so a larger file isn't worth loading. */
 const MAX_BYTES = 10_000_000;
+/** What `readStart` puts in the place of bytes that are not text. */
+const INVALID_CHARACTER = '\ufffd';
 
 /** @param {Progress} lessons */
 export const progressFileText = (lessons) =>
@@ -70,7 +72,10 @@ export async function readProgressFile(file) {
   if (!bytes) return { problem: 'unreadable' };
   const { text, invalidLine } = decodeText(bytes);
   if (text !== undefined) return parseProgress(text);
-  const isCutWithinCharacter = (await readStart(file, MAX_BYTES)).endsWith('\ufffd');
+
+  // If only the last character is invalid, the file was cut off there, and saving it as UTF-8 would not help.
+  const marked = await readStart(file, MAX_BYTES);
+  const isCutWithinCharacter = marked.indexOf(INVALID_CHARACTER) === marked.length - 1;
   return isCutWithinCharacter ? { problem: 'damaged' } : { problem: 'notUtf8', line: invalidLine };
 }
 
